@@ -2,6 +2,7 @@ package io.nonet.cli.record;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Phase;
@@ -81,13 +82,17 @@ record Gathering(KeptRun run, Cluster cluster) {
         write(changes.subList(Math.max(0, changes.size() - MOST_CHANGES), changes.size()), notes);
     }
 
-    private static String read(Machine machine, Service service) {
+    private String read(Machine machine, Service service) {
         // The files that svlogd has rotated sort by their age.
         String script = "cd /var/log/nonet/" + service.label() + " && cat @* current 2>/dev/null | tail -c "
                 + (SavedLog.MOST_BYTES * 2);
-        return machine.isUp()
-                ? machine.run(LIMIT, "cannot read its log", List.of("sh", "-c", script))
-                : machine.log(service, Integer.MAX_VALUE);
+        if (machine.isUp()) {
+            return machine.run(LIMIT, "cannot read its log", List.of("sh", "-c", script));
+        }
+        if (!cluster.place().name().equals("docker")) {
+            throw new MachineException(machine.node().name(), "only a container's logs can be read while it is off");
+        }
+        return machine.log(service, Integer.MAX_VALUE);
     }
 
     /** A task that fails or hangs leaves the others alone. */
