@@ -186,6 +186,33 @@ class OperationsIT {
         on("nomad-client-0", "timeout 60 sh -c 'until [ -e /tmp/started ]; do sleep 0.2; done'");
     }
 
+    @Test
+    void wordsChooseNodesAndTheirAgentsOnCombinedMachines() throws Exception {
+        Files.writeString(folder.resolve("three.yaml"), "layout: three\ndrivers: [raw_exec]\n");
+        ok("up --config three.yaml");
+        ok("cp three.yaml leader:consul,follower:consul:/root/");
+        assertThat(run(2, List.of("exec", "--name", name, "node-0", "node-1,node-2", "--", "ls", "/root/three.yaml"))
+                        .lines())
+                .filteredOn(line -> line.matches("node-\\d: /root/three.yaml"))
+                .hasSize(2);
+
+        ok("kill follower:consul");
+        ok("kill follower:consul");
+        nonet(ExitCode.FAILED, "kill consul-server");
+        List<String> running = on("all", "sv status /etc/service/consul /etc/service/nomad")
+                .lines()
+                .filter(line -> line.matches("node-\\d: run: .*"))
+                .toList();
+        assertThat(running)
+                .hasSize(4)
+                .filteredOn(line -> line.contains("consul"))
+                .hasSize(1);
+
+        ok("heal f1 f2 --wait");
+        ok("restart consul-server");
+        on("leader:consul", "consul kv put works again");
+    }
+
     private void up(String options) throws Exception {
         Files.writeString(folder.resolve("small.yaml"), """
                 consul-servers: 1

@@ -42,7 +42,7 @@ record RunitServices(Machine machine) implements ServiceControl {
     private static final String RESTART = """
             pid() { cat /etc/service/%1$s/supervise/pid; }
             old=$(pid)
-            sv -w %2$d restart /etc/service/%1$s && exit
+            sv -w %2$s restart /etc/service/%1$s && exit
             sv kill /etc/service/%1$s
             for wait in $(seq 30); do
                 [ "$(pid)" = "$old" ] || exit 0
@@ -63,7 +63,7 @@ record RunitServices(Machine machine) implements ServiceControl {
     @Override
     public void stop(Service service) {
         end(
-                "sv -w %2$d down /etc/service/%1$s || { sv kill /etc/service/%1$s && sv -w %2$d down /etc/service/%1$s; }",
+                "sv -w %2$s down /etc/service/%1$s || { sv kill /etc/service/%1$s && sv -w %2$s down /etc/service/%1$s; }",
                 service, "stop");
     }
 
@@ -76,7 +76,7 @@ record RunitServices(Machine machine) implements ServiceControl {
     public void killAndKeepDown(Service service) {
         // "once" comes first, so that the supervisor does not restart the killed service.
         run(
-                "sv once /etc/service/%1$s && sv kill /etc/service/%1$s && sv -w %2$d down /etc/service/%1$s >/dev/null",
+                "sv once /etc/service/%1$s && sv kill /etc/service/%1$s && sv -w %2$s down /etc/service/%1$s >/dev/null",
                 service);
     }
 
@@ -112,13 +112,16 @@ record RunitServices(Machine machine) implements ServiceControl {
 
     /** Runs a script that lets the service's process end. It goes by the files, since the agent may not answer. */
     private void end(String script, Service service, String verb) {
-        boolean drains = service == Service.NOMAD
-                && !shell("grep -rls drain_on_shutdown /etc/nomad.d", service).isEmpty();
-        Duration toEnd = drains ? DRAIN_LIMIT : STOP_LIMIT;
+        boolean mayDrain = service == Service.NOMAD;
+        // In the same command, so that several nodes get their signals at the same time.
+        String wait = mayDrain
+                ? "$(grep -rqs drain_on_shutdown /etc/nomad.d && echo %s || echo %s)"
+                        .formatted(seconds(DRAIN_LIMIT), seconds(STOP_LIMIT))
+                : seconds(STOP_LIMIT);
         machine.run(
-                toEnd.plusSeconds(5),
+                (mayDrain ? DRAIN_LIMIT : STOP_LIMIT).plusSeconds(5),
                 "service " + service.label() + " does not " + verb,
-                List.of("sh", "-c", command(script, service, toEnd)));
+                List.of("sh", "-c", script.formatted(service.label(), wait)));
     }
 
     @Override
@@ -149,11 +152,10 @@ record RunitServices(Machine machine) implements ServiceControl {
     }
 
     private String command(String script, Service service) {
-        return command(script, service, STOP_LIMIT);
+        return script.formatted(service.label(), seconds(STOP_LIMIT));
     }
 
-    private String command(String script, Service service, Duration toEnd) {
-        return String.format(
-                script, service.label(), machine.hostSpeed().stretch(toEnd).toSeconds());
+    private String seconds(Duration limit) {
+        return Long.toString(machine.hostSpeed().stretch(limit).toSeconds());
     }
 }
