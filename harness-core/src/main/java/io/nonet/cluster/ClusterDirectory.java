@@ -189,6 +189,15 @@ public record ClusterDirectory(Path path) {
         return path.resolve("ended-differences");
     }
 
+    /** The values that the record of a kept cluster masks. */
+    public Path storedValues() {
+        return path.resolve("stored-values");
+    }
+
+    public Path storedValuesLock() {
+        return path.resolve("stored-values.lock");
+    }
+
     List<String> readEndedDifferences() {
         return readIfPresent(endedDifferences()).orElse("").lines().toList();
     }
@@ -448,6 +457,8 @@ public record ClusterDirectory(Path path) {
                 savedIds(),
                 endedDifferences(),
                 unfinished(),
+                storedValues(),
+                storedValuesLock(),
                 gossipKey(Agent.CONSUL),
                 gossipKey(Agent.NOMAD));
         try {

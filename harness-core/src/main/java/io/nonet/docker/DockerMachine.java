@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -195,12 +196,17 @@ record DockerMachine(
 
     @Override
     public String log(Service service, int lines) {
-        String path = "/var/log/nonet/" + service.label() + "/current";
-        // The engine returns the file in a tar archive.
+        String path = "/var/log/nonet/" + service.label();
+        // The engine returns the folder in a tar archive. After a power cut, svlogd begins a new file.
         try (var tar =
                 new TarInputStream(docker.copyArchiveFromContainerCmd(id, path).exec())) {
-            tar.getNextEntry();
-            List<String> all = new String(tar.readAllBytes(), UTF_8).lines().toList();
+            Map<String, String> byAge = new TreeMap<>();
+            for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (entry.getName().matches(".*/(@.*|current)")) {
+                    byAge.put(entry.getName(), new String(tar.readAllBytes(), UTF_8));
+                }
+            }
+            List<String> all = byAge.values().stream().flatMap(String::lines).toList();
             return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
         } catch (NotFoundException e) {
             return "";

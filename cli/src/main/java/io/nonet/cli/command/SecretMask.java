@@ -6,19 +6,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Replaces what may be secret in a command or a file with a mark such as {@code [secret:DB_PASSWORD]}. It goes by names and shapes, so
- * it cannot find a secret that looks like any other word. All methods are pure, and safe to repeat.
+ * it cannot find a secret that looks like any other word. All methods are safe to repeat.
  */
 public final class SecretMask {
     /** A mark. Its group is the name, which suits an environment variable. */
     public static final Pattern MARK = Pattern.compile("\\[secret:([A-Z0-9_]+)]");
 
-    /** The name of a value that was written to Consul, Nomad or Vault. */
+    /** The name of a value that was written to Consul, Nomad or Vault. An underscore and its number follow. */
     public static final String VALUE = "VALUE";
 
     public static final String TOKEN = "TOKEN";
@@ -77,6 +78,9 @@ public final class SecretMask {
     private static final Pattern STORE_URL = Pattern.compile("(?s).*/v1/(?:kv/|var/|txn|secret/|.*/data/).*");
     private static final Pattern BODY_OPTION = Pattern.compile("-[a-zA-Z]*d|--(?:data(?:-\\w+)?|json)");
 
+    private static final String COMPARISON =
+            "(?:\\bgrep(?: -\\S++)*+|(?:\\[|\\btest) [^\\n;]{1,200}? [!=]?=) [\"']?\\^?";
+
     /** The options of {@code consul kv put} that take no value. */
     private static final Set<String> SWITCHES = Set.of("-", "--", "-acquire", "-release", "-cas", "-base64", "-stale");
 
@@ -107,29 +111,65 @@ public final class SecretMask {
 
     private final List<Secret> secrets = new ArrayList<>();
 
-    private SecretMask() {}
+    private final List<String> stored;
+
+    private SecretMask(List<String> stored) {
+        this.stored = stored;
+    }
 
     /** The words of a command, as many as before. Scripts among them, as after {@code sh -c}, are masked as commands, too. */
     public static List<String> words(List<String> typed) {
+        return words(typed, new ArrayList<>());
+    }
+
+    /** The same, and also masks the values that earlier commands have stored. Adds those of this command to the list. */
+    public static List<String> words(List<String> typed, List<String> stored) {
         List<Word> words = new ArrayList<>();
         int start = 0;
         for (String text : typed) {
             words.add(new Word(start, text, false));
             start += text.length() + 1;
         }
-        SecretMask mask = new SecretMask();
+        SecretMask mask = new SecretMask(stored);
         mask.findInCommand(words);
         words.forEach(mask::findInText);
+        mask.findStored(
+                String.join(" ", typed),
+                words.stream()
+                        .filter(word -> word.text().equals("--"))
+                        .mapToInt(Word::end)
+                        .findFirst()
+                        .orElse(start - 1));
         return words.stream().map(mask::masked).toList();
     }
 
     /** The text of a file: a configuration, a job, a script or a key. */
     public static String text(String text) {
+        return text(text, new ArrayList<>());
+    }
+
+    /** The same with stored values, as in {@link #words(List, List)}. */
+    public static String text(String text, List<String> stored) {
         Word whole = new Word(0, text, false);
-        SecretMask mask = new SecretMask();
+        SecretMask mask = new SecretMask(stored);
         mask.findInScript(whole);
         mask.findInText(whole);
+        mask.findStored(text, 0);
         return mask.masked(whole);
+    }
+
+    /** A value that may also be an ordinary word or a name counts only where something is compared with it. */
+    private void findStored(String text, int from) {
+        for (String value : List.copyOf(stored)) {
+            if (text.contains(value)) {
+                boolean isDistinct = value.length() >= 7 && !value.matches("[a-z-]{1,15}(-\\d+)?");
+                Pattern.compile((isDistinct ? "(?<!\\w)" : COMPARISON) + "(" + Pattern.quote(value) + ")(?!\\w)")
+                        .matcher(text)
+                        .region(from, text.length())
+                        .results()
+                        .forEach(found -> hide(new Word(found.start(1), value, false), VALUE));
+            }
+        }
     }
 
     private void findInScript(Word script) {
@@ -268,6 +308,16 @@ public final class SecretMask {
         if (!isElsewhere) {
             String variable =
                     name.replaceFirst("^-+", "").replaceAll("\\W", "_").toUpperCase(Locale.ROOT);
+            if (name.equals(VALUE)) {
+                if (value.text().matches("\\d{1,3}")
+                        || MARK.matcher(value.text()).matches()) {
+                    return;
+                }
+                if (!stored.contains(value.text())) {
+                    stored.add(value.text());
+                }
+                variable += "_" + (stored.indexOf(value.text()) + 1);
+            }
             secrets.add(new Secret(value.start(), value.end(), variable));
         }
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Gives each secret that the record lacks an environment variable. Secrets of one name share one, but each stored value has its own. */
+/** Gives each secret that the record lacks an environment variable. Secrets of one name share one. */
 final class SecretVariables {
     private static final Pattern SYSTEM = Pattern.compile("CONSUL|NOMAD|VAULT");
 
@@ -74,14 +74,20 @@ final class SecretVariables {
             return new Variable(
                     "REPLAY_" + system.group() + "_LOGIN", use, Optional.empty(), Optional.of(system.group()));
         }
+        if (kind.matches(SecretMask.VALUE + "_\\d+")) {
+            return new Variable(
+                    "REPLAY_" + kind,
+                    use,
+                    Optional.of(kind.replace(SecretMask.VALUE + "_", "placeholder-")),
+                    Optional.empty());
+        }
         int count = counts.merge(kind, 1, Integer::sum);
-        boolean isNumbered =
-                kind.equals(SecretMask.VALUE) || kind.equals(SecretMask.PRIVATE_KEY) || kind.equals(SecretMask.UUID);
+        boolean isNumbered = kind.equals(SecretMask.PRIVATE_KEY) || kind.equals(SecretMask.UUID);
         Optional<String> placeholder =
                 switch (kind) {
                     case SecretMask.PRIVATE_KEY -> Optional.empty();
                     case SecretMask.BASE64_KEY -> Optional.of("A".repeat(43) + "=");
-                    case SecretMask.VALUE -> Optional.of("placeholder-" + count);
+
                     // Tokens and IDs must have this form, and passwords may.
                     default -> Optional.of("00000000-0000-4000-8000-000000000000");
                 };

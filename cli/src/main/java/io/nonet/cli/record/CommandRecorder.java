@@ -126,19 +126,22 @@ public final class CommandRecorder {
             timeline.keepSecret(cluster.directory().secrets());
             timeline.addListener(file);
             timeline.record(RunFileReader.read(run.runFile()).started());
-            timeline.record(new CommandStarted(SecretMask.words(words)));
-            for (int i = 0; i < inputs.size(); i++) {
-                Path copy = run.commandsFolder().resolve(id + "-" + i);
-                timeline.record(input(run, inputs.get(i), copy));
-            }
+            StoredValues.lend(cluster.directory(), stored -> {
+                timeline.record(new CommandStarted(SecretMask.words(words, stored)));
+                for (int i = 0; i < inputs.size(); i++) {
+                    timeline.record(
+                            input(run, inputs.get(i), run.commandsFolder().resolve(id + "-" + i), stored));
+                }
+            });
         } catch (IOException | RuntimeException e) {
             giveUp(e);
         }
     }
 
-    private CommandInput input(KeptRun run, String name, Path copy) {
+    private CommandInput input(KeptRun run, String name, Path copy, List<String> stored) {
         boolean isCopied = !name.equals(CommandInput.STANDARD_INPUT)
-                && InputCopy.write(context.workingDirectory().resolve(name), copy, timeline.redaction());
+                && InputCopy.write(context.workingDirectory().resolve(name), copy, text -> timeline.redaction()
+                        .apply(SecretMask.text(text, stored)));
         return new CommandInput(
                 SecretMask.words(List.of(name)).get(0),
                 isCopied ? Optional.of(run.folder().relativize(copy).toString()) : Optional.empty());

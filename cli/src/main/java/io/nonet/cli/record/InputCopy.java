@@ -1,8 +1,6 @@
 package io.nonet.cli.record;
 
-import io.nonet.cli.command.SecretMask;
 import io.nonet.observe.OwnerOnly;
-import io.nonet.observe.Redaction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Copies a file or a folder that a command reads into the record, without what may be secret. */
@@ -23,7 +22,7 @@ final class InputCopy {
     private InputCopy() {}
 
     /** Returns false if it is large, cannot be read, or is not all text: nobody can find the secrets in a snapshot. */
-    static boolean write(Path original, Path copy, Redaction redaction) {
+    static boolean write(Path original, Path copy, UnaryOperator<String> mask) {
         try (Stream<Path> all = Files.walk(original, FileVisitOption.FOLLOW_LINKS)) {
             List<Path> files = all.filter(file -> !Files.isDirectory(file))
                     .limit(MOST_FILES + 1)
@@ -44,9 +43,7 @@ final class InputCopy {
             for (Map.Entry<Path, String> text : texts.entrySet()) {
                 Path target = copy.resolve(original.relativize(text.getKey()));
                 OwnerOnly.createFolders(Objects.requireNonNull(target.getParent()));
-                OwnerOnly.write(
-                        target,
-                        redaction.apply(SecretMask.text(text.getValue())).getBytes(StandardCharsets.UTF_8));
+                OwnerOnly.write(target, mask.apply(text.getValue()).getBytes(StandardCharsets.UTF_8));
                 target.toFile().setExecutable(Files.isExecutable(text.getKey()));
             }
             return true;

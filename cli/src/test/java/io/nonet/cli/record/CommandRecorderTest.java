@@ -104,6 +104,24 @@ class CommandRecorderTest {
     }
 
     @Test
+    void aStoredValueHasTheSameMarkWhereItComesBack() {
+        for (String line : List.of(
+                "consul kv put a hunter22", "consul kv put b consul", "echo hunter22 consul", "grep -q consul")) {
+            start("exec consul-0 -- " + line).ended(0);
+        }
+
+        assertThat(run.commands())
+                .extracting(command -> String.join(" ", command.words()))
+                .containsExactlyInAnyOrder(
+                        "exec consul-0 -- consul kv put a [secret:VALUE_1]",
+                        "exec consul-0 -- consul kv put b [secret:VALUE_2]",
+                        "exec consul-0 -- echo [secret:VALUE_1] consul",
+                        "exec consul-0 -- grep -q [secret:VALUE_2]");
+        cluster.directory().delete();
+        assertThat(cluster.directory().path()).doesNotExist();
+    }
+
+    @Test
     void secretsStayOutOfWordsErrorsAndCopies() throws IOException {
         Files.writeString(cluster.directory().path().resolve("consul-gossip.key"), "plainword");
         Files.writeString(context.workingDirectory().resolve("a.hcl"), "password = \"hunter2\"\nother = \"plainword\"");

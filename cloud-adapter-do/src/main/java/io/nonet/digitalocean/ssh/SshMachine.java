@@ -196,9 +196,9 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
 
     @Override
     public String log(Service service, int lines) {
-        String file = "/var/log/nonet/" + service.label() + "/current";
-        String script = "[ ! -e " + file + " ] || exec tail --lines=" + lines + " " + file;
-        return run(FILES_LIMIT, "cannot read " + file, List.of("sh", "-c", script))
+        String folder = "/var/log/nonet/" + service.label();
+        String script = "cat %1$s/@* %1$s/current 2>/dev/null | tail --lines=%2$d".formatted(folder, lines);
+        return run(FILES_LIMIT, "cannot read " + folder, List.of("sh", "-c", script))
                 .stripTrailing();
     }
 
