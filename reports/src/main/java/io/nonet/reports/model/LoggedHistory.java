@@ -123,7 +123,10 @@ final class LoggedHistory {
         Map<String, String> view = views.computeIfAbsent(node, any -> new HashMap<>());
         switch (line.event()) {
             case RAFT_STARTED -> {
+                // Without the members that it has not found again, a lone server would look like a whole cluster.
                 view.clear();
+                members.forEach((member, status) -> view.put(member, status.equals("alive") ? "unknown" : status));
+                view.values().removeIf("left"::equals);
                 changes.add(state(node, State.UP));
             }
             case STARTED -> changes.add(state(node, State.UP));

@@ -74,6 +74,18 @@ class LoggedHistoryTest {
                 .containsExactly(Map.of("a", "alive", "b", "alive"), Map.of("a", "alive", "b", "failed"));
     }
 
+    @Test
+    void aServerThatRestartsAloneIsNotTheWholeCluster() {
+        log(50, "a", "nomad.raft: entering follower state: follower=a");
+        log(60, "a", "nomad.raft: initial configuration: index=1");
+        log(61, "a", "nomad: serf: EventMemberJoin: a.global 10.0.0.1");
+
+        assertThat(replay().values(MembersChanged.class))
+                .last()
+                .extracting(MembersChanged::members)
+                .isEqualTo(Map.of("a", "alive", "b", "unknown"));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void linesThatAreCutOffAnywhereGiveChangesInOrder(long seed) {
