@@ -51,7 +51,8 @@ public final class ShippedJobs {
             json.put("NodePool", "all");
         }
         if (driver(topology) == Driver.DOCKER) {
-            String image = loadImage(cluster, json.findValues("Config").toString().contains("consul kv"));
+            String image =
+                    loadImage(cluster, json.findValues("Config").toString().contains("consul kv"));
             for (JsonNode group : json.path("TaskGroups")) {
                 for (JsonNode task : group.path("Tasks")) {
                     if (task.path("Driver").asText().equals(Driver.RAW_EXEC.label())) {

@@ -75,8 +75,8 @@ final class ReplayScript {
                         "RUN", replay.run(),
                         "NOTES", replay.notes().stream().map("# - "::concat).collect(Collectors.joining("\n")),
                         "SECRETS", inputs.toString(),
-                        "FILES", files.toString(),
-                        "STEPS", steps.toString()));
+                        "FILES", files.toString().stripTrailing(),
+                        "STEPS", steps.toString().stripTrailing()));
     }
 
     private void add(Action action) {
