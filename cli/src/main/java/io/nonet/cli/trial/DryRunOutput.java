@@ -28,6 +28,16 @@ final class DryRunOutput {
                 run.missing().stream()
                         .map(reason -> reason.replace(run.file() + ": ", ""))
                         .toList());
+        add(
+                lines,
+                "suspicion",
+                run.suspicions().stream()
+                        .map(suspicion -> suspicion
+                                        .location()
+                                        .map(place -> "line " + place.line() + ": ")
+                                        .orElse("")
+                                + suspicion.text())
+                        .toList());
         run.cluster()
                 .ifPresent(cluster -> add(
                         lines,
@@ -82,6 +92,12 @@ final class DryRunOutput {
             job.put("standIns", run.substitutes().standIns());
             run.substitutes().madeUp().forEach(job.putArray("madeUp")::add);
             run.notes().forEach(job.putArray("notes")::add);
+            ArrayNode suspicions = job.putArray("suspicions");
+            run.suspicions().forEach(suspicion -> suspicions
+                    .addObject()
+                    .put("id", suspicion.id())
+                    .put("text", suspicion.text())
+                    .setAll(TrialJson.json(suspicion.location())));
             ArrayNode advice = job.putArray("advice");
             run.advice().forEach(change -> advice.addObject()
                     .put("stanza", change.stanza())

@@ -18,20 +18,33 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Shows the trials of {@code nonet try} on the terminal. */
-record TerminalFrontend(CliContext context, boolean isVerbose) implements Frontend {
+record TerminalFrontend(CliContext context, TrialProgress.Detail detail) implements Frontend {
+    TerminalFrontend(CliContext context, boolean isVerbose) {
+        this(context, isVerbose ? TrialProgress.Detail.STEPS : TrialProgress.Detail.ROUNDS);
+    }
+
+    @Override
+    public boolean isVerbose() {
+        return detail == TrialProgress.Detail.STEPS;
+    }
+
     @Override
     public Frontend silent() {
-        return new TerminalFrontend(context.with(Terminal.silent()), isVerbose);
+        return new TerminalFrontend(context, TrialProgress.Detail.NONE);
     }
 
     @Override
     public TrialDisplay show(List<Disturbance> disturbances, int clusters) {
-        return new TrialProgress(context.terminal(), context.clock(), disturbances, isVerbose, clusters);
+        return new TrialProgress(context.terminal(), context.clock(), disturbances, detail, clusters);
     }
 
     @Override
     public <T> T guard(Optional<String> running, Runnable silence, Supplier<T> work) {
-        return TestInterrupt.guard(context, running, silence, work);
+        return TestInterrupt.guard(
+                detail == TrialProgress.Detail.NONE ? context.with(Terminal.silent()) : context,
+                running,
+                silence,
+                work);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.nonet.cli.trial;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.cli.command.Table;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.test.RunProgress;
 import io.nonet.observe.Observation.JobTried;
@@ -16,7 +18,6 @@ import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.trial.internal.round.Phrases;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,13 +25,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Shows how far each disturbance is. A live terminal has a line for each, with what it waits for and then its result. Others get a line when
@@ -41,8 +42,6 @@ final class TrialProgress implements TrialDisplay {
     private static final String START = "start";
 
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
-    /** The run file has the whole text of a wait. */
-    private static final int LONGEST_LINE = 110;
 
     private static final String GREEN = "\u001b[32m";
     private static final String RED = "\u001b[31m";
@@ -55,17 +54,26 @@ final class TrialProgress implements TrialDisplay {
     private final Map<String, Row> rows = new LinkedHashMap<>();
     private final RunProgress everyStep;
     private final boolean hasSeveralClusters;
+    private final Detail detail;
     private int followed;
     private Instant lastSaid;
+    private Set<String> lastSteps = Set.of();
     private boolean hasEnded;
+
+    /** How much of the progress it shows. */
+    enum Detail {
+        NONE,
+        ROUNDS,
+        STEPS
+    }
 
     /** @param lane the cluster that works on it now; empty before and after */
     private record Row(String text, String colour, Optional<Steps> lane) {}
 
-    TrialProgress(Terminal terminal, Clock clock, List<Disturbance> disturbances, boolean isVerbose, int clusters) {
-        this.hasEnded = isVerbose;
+    TrialProgress(Terminal terminal, Clock clock, List<Disturbance> disturbances, Detail detail, int clusters) {
+        this.detail = detail;
         this.hasSeveralClusters = clusters > 1;
-        this.everyStep = new RunProgress(isVerbose ? terminal : Terminal.silent());
+        this.everyStep = new RunProgress(detail == Detail.STEPS ? terminal : Terminal.silent());
         this.terminal = terminal;
         this.clock = clock;
         this.began = clock.instant();
@@ -154,41 +162,65 @@ final class TrialProgress implements TrialDisplay {
 
     @Override
     public synchronized void tick() {
-        if (terminal.live() && !hasEnded) {
+        if (terminal.live() && detail == Detail.ROUNDS && !hasEnded) {
             terminal.show(board(Terminal.columns(), Terminal.rows()));
         } else if (Duration.between(lastSaid, clock.instant()).compareTo(LONGEST_SILENCE) >= 0) {
             Map<String, List<String>> byStep = new LinkedHashMap<>();
             rows.forEach((label, row) -> row.lane()
                     .ifPresent(lane -> byStep.computeIfAbsent(lane.doing, any -> new ArrayList<>())
                             .add(label)));
-            byStep.forEach((step, labels) -> say(String.join(", ", labels) + ": " + step + " ..."));
+            byStep.forEach((step, labels) -> say(String.join(", ", labels) + ": "
+                    + (step.length() > Table.WIDTH && lastSteps.contains(step)
+                            ? "still waiting for the same reason"
+                            : step)
+                    + " ..."));
+            lastSteps = byStep.keySet();
             if (byStep.isEmpty()) {
                 say("still working ...");
             }
         }
     }
 
-    /** A line for each disturbance, and the time. A low window gets those that run, and as many others as fit. */
+    /** The rows, wrapped, and the time. A low window gets those that run, and as many others as fit. */
     synchronized List<String> board(int columns, int height) {
-        int width = rows.keySet().stream().mapToInt(String::length).max().orElse(0);
-        Set<String> shown = rows.entrySet().stream()
+        List<String> byUrgency = rows.entrySet().stream()
                 .sorted(Comparator.comparing((Map.Entry<String, Row> one) ->
                                 one.getValue().lane().isEmpty())
                         .thenComparing(one -> one.getValue().colour().equals(DIM)))
-                .limit(Math.max(1, height - 2))
                 .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-        List<String> lines = new ArrayList<>();
-        rows.forEach((label, row) -> {
-            if (shown.contains(label)) {
-                String text =
-                        row.lane().map(lane -> lane.doing).orElse(row.text()).replace('\n', ' ');
-                String line = label + " ".repeat(width - label.length() + 2) + VisibleText.of(text);
-                String fitting = line.length() < columns ? line : line.substring(0, columns - 2) + "…";
-                lines.add(terminal.colours() ? row.colour() + fitting + PLAIN : fitting);
+                .toList();
+        Map<String, List<String>> shown = new HashMap<>();
+        int room = Math.max(1, height - 2);
+        for (String label : byUrgency) {
+            List<String> own = wrapped(label, columns);
+            if (own.size() <= room || shown.isEmpty()) {
+                // If even one row is too high, its middle goes: a reason stands at the end.
+                own.subList(1, 1 + Math.max(0, own.size() - room)).clear();
+                shown.put(label, own);
+                room -= own.size();
             }
-        });
+        }
+        List<String> lines = new ArrayList<>();
+        rows.forEach((label, row) -> shown.getOrDefault(label, List.of())
+                .forEach(line -> lines.add(terminal.colours() ? row.colour() + line + PLAIN : line)));
         lines.add(seconds() + " s" + (shown.size() < rows.size() ? "; " + (rows.size() - shown.size()) + " more" : ""));
+        return lines;
+    }
+
+    private List<String> wrapped(String label, int columns) {
+        Row row = requireNonNull(rows.get(label));
+        int margin = rows.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
+        String text = row.lane().map(lane -> lane.doing).orElse(row.text()).replace('\n', ' ');
+        int width = Math.max(1, columns - margin - 1);
+        // The board does not wrap by itself, so a word that is wider must be broken.
+        String breakable = VisibleText.of(text).replaceAll("\\S{" + width + "}(?=\\S)", "$0 ");
+        return beside(label + " ".repeat(margin - label.length()), Table.wrap(breakable, width));
+    }
+
+    /** The lines in a column to the right of a heading. */
+    private static List<String> beside(String heading, List<String> column) {
+        List<String> lines = new ArrayList<>();
+        column.forEach(line -> lines.add((lines.isEmpty() ? heading : " ".repeat(heading.length())) + line));
         return lines;
     }
 
@@ -205,9 +237,16 @@ final class TrialProgress implements TrialDisplay {
     }
 
     private void say(String text) {
-        if (!terminal.live() && !hasEnded) {
-            terminal.say(String.format(
-                    Locale.ROOT, "%4d s  %s", seconds(), Phrases.shortened(text.replace('\n', ' '), LONGEST_LINE)));
+        if (!terminal.live() && detail == Detail.ROUNDS) {
+            tell(text.replace('\n', ' '));
+        }
+    }
+
+    @Override
+    public synchronized void tell(String text) {
+        if (!hasEnded) {
+            String time = String.format(Locale.ROOT, "%4d s  ", seconds());
+            terminal.say(String.join("\n", beside(time, Table.wrap(text, Terminal.textWidth() - time.length()))));
             lastSaid = clock.instant();
         }
     }

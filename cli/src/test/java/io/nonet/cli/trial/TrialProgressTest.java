@@ -3,6 +3,7 @@ package io.nonet.cli.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.TestingTerminal;
+import io.nonet.cli.command.Table;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Observation.Step;
@@ -18,6 +19,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrialProgressTest {
     private static final List<Disturbance> DRAIN = List.of(Disturbance.DRAINED_CLIENT);
@@ -58,15 +62,44 @@ class TrialProgressTest {
     }
 
     @Test
-    void aLongWaitIsCutToOneLine() {
+    void aFileGetsTheWholeReasonOfAWaitOnce() {
         TestingTerminal terminal = TestingTerminal.plain();
         TrialProgress progress = begin(terminal, DRAIN, DRAIN);
+        timeline.record(new LogLine("nonet", "wait", "for many things ".repeat(30) + "OOM"));
 
-        timeline.record(Step.started("a long wait\n" + "for many things ".repeat(30)));
-        now = now.plusSeconds(30);
-        progress.tick();
+        for (int minute = 0; minute < 2; minute++) {
+            now = now.plusSeconds(60);
+            progress.tick();
+        }
 
-        assertThat(terminal.said().lines()).hasSize(2).allMatch(line -> line.length() <= 120);
+        assertThat(terminal.said()).containsOnlyOnce("OOM").contains(" 120 s");
+        assertThat(terminal.said().lines()).allMatch(line -> line.length() <= Table.WIDTH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 24})
+    void aTerminalShowsTheReasonOfAWait(int height) {
+        TrialProgress progress = begin(new TestingTerminal(true, false), Disturbance.chosen(""), DRAIN);
+        timeline.record(new LogLine("nonet", "wait", "for many things ".repeat(20) + "x".repeat(90) + " OOM"));
+
+        assertThat(progress.board(80, height))
+                .hasSizeLessThan(height)
+                .allMatch(line -> line.length() < 80)
+                .anyMatch(line -> line.endsWith("OOM"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatItIsToldIsPrintedAtEachDetailUntilItEnds(TrialProgress.Detail detail) {
+        for (TestingTerminal terminal : List.of(TestingTerminal.plain(), new TestingTerminal(true, false))) {
+            TrialProgress progress = new TrialProgress(terminal.terminal(), clock, DRAIN, detail, 1);
+
+            progress.tell("early");
+            progress.end();
+            progress.tell("late");
+
+            assertThat(terminal.said()).containsOnlyOnce("early").doesNotContain("late");
+        }
     }
 
     @Test
@@ -94,7 +127,7 @@ class TrialProgressTest {
     }
 
     private TrialProgress begin(TestingTerminal terminal, List<Disturbance> all, List<Disturbance> round) {
-        TrialProgress progress = new TrialProgress(terminal.terminal(), clock, all, false, 1);
+        TrialProgress progress = new TrialProgress(terminal.terminal(), clock, all, TrialProgress.Detail.ROUNDS, 1);
         progress.follow(timeline, round).begins(round);
         return progress;
     }

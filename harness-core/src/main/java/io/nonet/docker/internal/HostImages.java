@@ -107,6 +107,11 @@ public final class HostImages implements AutoCloseable {
                 .map(json -> image(name, json));
     }
 
+    /** What an image declares; empty if the engine does not have it. */
+    public Optional<ImageConfig> config(ImageName name) {
+        return read("/images/" + name.exact() + "/json").map(json -> ImageConfig.of(json.path("Config")));
+    }
+
     /** Finds an image by its id, or the start of that. */
     public Optional<Image> findById(String id) {
         return id.matches("(sha256:)?[0-9a-f]+")

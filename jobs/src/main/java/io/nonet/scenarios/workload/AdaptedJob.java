@@ -297,8 +297,7 @@ public record AdaptedJob(
                 new Substitutes(
                         true,
                         madeUp,
-                        List.of(
-                                "the application and the settings of its driver: stand-ins ran in place of its tasks")));
+                        List.of("the application and the settings of its driver: stand-ins replace its tasks")));
     }
 
     private JobSpec withOptionalDispatch(JobSpec changed) {

@@ -316,7 +316,10 @@ public final class Pipeline implements AutoCloseable {
 
     private static List<DryRun> examine(ReadJob job, Parser parser) {
         return parser.examine(
-                job.request().files(), job.cluster().base(), job.cluster().fitting());
+                job.request().files(),
+                job.cluster().base(),
+                job.cluster().fitting(),
+                job.request().suspicions());
     }
 
     /** By a dry run if that shows the same, so that a finding has the same words at all depths, by which it can be accepted. */

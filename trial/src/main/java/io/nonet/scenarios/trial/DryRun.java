@@ -6,6 +6,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
@@ -16,9 +17,11 @@ import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.rules.WithoutRound;
 import io.nonet.trial.internal.run.FileChoice;
+import io.nonet.trial.internal.suspect.Suspicions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
  * @param cluster the one that it would run on; empty likewise
  * @param missing all that keeps it from running; empty if nothing is known to
  * @param notes such as the services that it looks up, and other jobs must provide
+ * @param suspicions the findings that a trial will probably have, the worst first
  */
 public record DryRun(
         String file,
@@ -39,11 +43,25 @@ public record DryRun(
         List<String> missing,
         Substitutes substitutes,
         List<String> notes,
-        List<Advice> advice) {
+        List<Advice> advice,
+        List<Finding> suspicions) {
     public DryRun {
         missing = List.copyOf(missing);
         notes = List.copyOf(notes);
         advice = List.copyOf(advice);
+        suspicions = List.copyOf(suspicions);
+    }
+
+    /** One without suspicions. */
+    public DryRun(
+            String file,
+            Optional<String> job,
+            Optional<FittedCluster> cluster,
+            List<String> missing,
+            Substitutes substitutes,
+            List<String> notes,
+            List<Advice> advice) {
+        this(file, job, cluster, missing, substitutes, notes, advice, List.of());
     }
 
     /**
@@ -54,6 +72,16 @@ public record DryRun(
      */
     public static DryRun of(
             JobFile file, Machine machine, Topology topology, Function<List<AdaptedJob>, FittedCluster> fit) {
+        return of(file, machine, topology, fit, Suspicions.OF_FILE::of);
+    }
+
+    /** The same for a caller that knows more than the file, such as its images, and finds the suspicions of a job on its cluster. */
+    public static DryRun of(
+            JobFile file,
+            Machine machine,
+            Topology topology,
+            Function<List<AdaptedJob>, FittedCluster> fit,
+            BiFunction<AdaptedJob, Topology, List<Finding>> suspect) {
         AdaptedJob job;
         try {
             job = AdaptedJob.of(file, topology, one -> one.parse(machine, topology));
@@ -89,7 +117,8 @@ public record DryRun(
                                 new FileChoice(Group.allOf(List.of(model), cluster.topology()), cluster.topology())
                                         .notes().stream())
                         .toList()),
-                advice);
+                advice,
+                suspect.apply(job, cluster.topology()));
     }
 
     /** That of a file that cannot be read. */

@@ -2,6 +2,7 @@ package io.nonet.jobs.internal.image;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.docker.internal.HostImages;
+import io.nonet.docker.internal.ImageConfig;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.docker.internal.ImageStore;
 import io.nonet.docker.internal.RegistryLogins;
@@ -10,12 +11,15 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.observe.Timeline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /** The images that tasks name, as far as that needs no cluster. */
 public final class TaskImages {
+    private static final Duration TO_INSPECT = Duration.ofSeconds(10);
+
     private TaskImages() {}
 
     /** Empty for other drivers, for a stand-in, and where Nomad loads the image from an archive. Nomad drops a scheme. */
@@ -25,6 +29,20 @@ public final class TaskImages {
                 .filter(name -> task.driver().equals("docker") && !settings.loadsImage())
                 .filter(name -> !name.isEmpty() && !name.equals(StandIns.IMAGE))
                 .map(name -> name.replaceFirst("^https://", ""));
+    }
+
+    /** What the image of a task declares. It pulls nothing: empty if the user's engine lacks the image, or does not answer. */
+    public static Optional<ImageConfig> config(TaskBlock task) {
+        Optional<ImageName> name = of(task).flatMap(ImageName::parse);
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        try (HostImages host = HostImages.open(TO_INSPECT)) {
+            return host.config(name.get());
+        } catch (EnvironmentUnusableException e) {
+            // A trial on a running cluster needs no engine.
+            return Optional.empty();
+        }
     }
 
     /**

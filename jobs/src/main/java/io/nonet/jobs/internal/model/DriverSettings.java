@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param login its block {@code auth}
  * @param usesHostNetwork by {@code host_network}, which the driver for containerd has
  * @param volumes such as {@code /srv:/data:ro}
+ * @param mountPoints the paths in the task at which these, a block {@code mount} or a {@code volume_mount} put something
  * @param namespaceModes by kind, such as {@code host} for {@code pid}
  */
 public record DriverSettings(
@@ -28,11 +29,13 @@ public record DriverSettings(
         boolean forcesPull,
         boolean usesHostNetwork,
         List<String> volumes,
+        List<String> mountPoints,
         Map<String, String> namespaceModes,
         Privileges privileges) {
     public DriverSettings {
         names = List.copyOf(names);
         volumes = List.copyOf(volumes);
+        mountPoints = List.copyOf(mountPoints);
         namespaceModes = Collections.unmodifiableMap(new LinkedHashMap<>(namespaceModes));
     }
 

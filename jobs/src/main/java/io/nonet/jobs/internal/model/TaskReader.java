@@ -4,6 +4,7 @@ import io.nonet.jobs.internal.template.GoTemplate;
 import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.values.Hidden;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class TaskReader {
                         .distinct()
                         .toList(),
                 Hidden.of(texts),
-                Hidden.of(settings(task.block("Config"), environment)),
+                Hidden.of(settings(task, environment)),
                 Hidden.of(task.map("Env")),
                 task.text("Config/network_mode"),
                 task.texts("Config/ports"),
@@ -106,7 +107,8 @@ final class TaskReader {
         return new TaskBlock.Identity(identity.origin(), identity.text("Name"), identity.texts("Audience"));
     }
 
-    private static DriverSettings settings(Block settings, Map<String, String> environment) {
+    private static DriverSettings settings(Block task, Map<String, String> environment) {
+        Block settings = task.block("Config");
         Map<String, String> modes = new LinkedHashMap<>();
         Stream.of("pid", "ipc", "uts", "userns")
                 .forEach(kind -> settings.givenText(kind + "_mode").ifPresent(mode -> modes.put(kind, mode)));
@@ -129,8 +131,18 @@ final class TaskReader {
                 settings.isTrue("force_pull"),
                 settings.isTrue("host_network"),
                 settings.texts("volumes"),
+                mountPoints(task),
                 modes,
                 Privileges.of(settings));
+    }
+
+    private static List<String> mountPoints(Block task) {
+        List<String> paths = new ArrayList<>();
+        task.texts("Config/volumes").forEach(volume -> paths.add(volume.replaceFirst("(?s)^[^:]*:([^:]*).*", "$1")));
+        task.blocks("Config/mount").forEach(mount -> paths.add(mount.text("target")));
+        task.blocks("Config/mounts").forEach(mount -> paths.add(mount.text("target")));
+        task.blocks("VolumeMounts").forEach(mount -> paths.add(mount.text("Destination")));
+        return paths.stream().map(Mounts::normalize).toList();
     }
 
     static ResourcesBlock resources(Block resources) {

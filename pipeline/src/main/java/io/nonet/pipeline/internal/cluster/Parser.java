@@ -12,6 +12,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.run.ParsedJobs;
+import io.nonet.trial.internal.suspect.Suspicions;
 import java.util.List;
 
 /** Has Nomad parse and validate job files, on a machine that belongs to no cluster. Thread-safe. */
@@ -66,8 +67,12 @@ public final class Parser implements AutoCloseable {
 
     /** What each of some files tells by itself. */
     public List<DryRun> examine(List<JobFile> files, Topology base, JobCluster cluster) {
+        return examine(files, base, cluster, Suspicions.OF_FILE);
+    }
+
+    public List<DryRun> examine(List<JobFile> files, Topology base, JobCluster cluster, Suspicions suspicions) {
         return JobFile.together(files).stream()
-                .map(file -> DryRun.of(file, lone.machine(), base, jobs -> cluster.fit(base, jobs)))
+                .map(file -> DryRun.of(file, lone.machine(), base, jobs -> cluster.fit(base, jobs), suspicions::of))
                 .toList();
     }
 

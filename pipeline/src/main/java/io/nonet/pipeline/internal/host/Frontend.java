@@ -15,7 +15,7 @@ public interface Frontend {
     /** Whether it shows each step, so that jobs must not run at the same time. */
     boolean isVerbose();
 
-    /** One that shows nothing, for jobs that run at the same time. */
+    /** One that shows no progress, but only what it is {@linkplain TrialDisplay#tell told}, for jobs that run at the same time. */
     Frontend silent();
 
     /** Shows a trial of these disturbances on so many clusters. */

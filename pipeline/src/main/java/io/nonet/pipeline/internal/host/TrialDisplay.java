@@ -22,6 +22,9 @@ public interface TrialDisplay {
 
     void passesOver(Disturbance disturbance, String why);
 
+    /** Prints a paragraph that stays on the screen, such as a problem that was just found. */
+    void tell(String text);
+
     /** Call it several times a second. */
     void tick();
 

@@ -3,7 +3,6 @@ package io.nonet.trial.internal.advice;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.Phrases;
@@ -20,26 +19,33 @@ public final class DryRunNotes {
 
     public static List<String> of(AdaptedJob job, Substitutes substitutes) {
         JobModel model = job.model();
-        List<ServiceBlock> own = model.lastingServices();
-        List<String> notes = new ArrayList<>(ClosedPorts.of(model));
+
+        List<String> notes = new ArrayList<>();
         for (GroupBlock group : model.groups()) {
-            group.lookups().stream()
-                    .filter(lookup -> own.stream().noneMatch(lookup::finds)
-                            && !lookup.service().matches("consul|nomad(-client)?" + (job.usesVault() ? "|vault" : "")))
-                    .forEach(lookup -> notes.add(LOOKUP + lookup.service() + " in " + lookup.provider()
-                            + "; try it together with the job that provides that"));
+            notes.addAll(lookups(group, List.of(job)));
             group.boundPaths().stream()
                     .filter(path -> !job.file().needs().hostVolumes().containsKey(path))
                     .forEach(path -> notes.add("it binds " + path + ", which is made empty unless the nodes have it"));
             scaledCount(group).ifPresent(notes::add);
             notes.addAll(UnseenChanges.in(group));
-            if (model.type().equals("service") && group.count() == 1) {
-                notes.add("group " + group.name() + " has one instance, so it is down while that is replaced");
-            }
         }
         substitutes.notChecked().forEach(thing -> notes.add("not covered: " + thing));
 
         return notes.stream().distinct().toList();
+    }
+
+    /** One for each service that a group looks up, and that neither these jobs nor the agents provide. */
+    public static List<String> lookups(GroupBlock group, List<AdaptedJob> jobs) {
+        List<ServiceBlock> provided = jobs.stream()
+                .flatMap(job -> job.model().lastingServices().stream())
+                .toList();
+        String ofAgents = "consul|nomad(-client)?" + (jobs.stream().anyMatch(AdaptedJob::usesVault) ? "|vault" : "");
+        return group.lookups().stream()
+                .filter(lookup -> provided.stream().noneMatch(lookup::finds)
+                        && !lookup.service().matches(ofAgents))
+                .map(lookup -> LOOKUP + lookup.service() + " in " + lookup.provider()
+                        + "; try it together with the job that provides that")
+                .toList();
     }
 
     /** Empty unless a run of the file undoes what has scaled a group. */

@@ -25,7 +25,9 @@ public record Waits(Timeline timeline) {
 
     private static final Duration LATER_PAUSE = Duration.ofMillis(500);
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(15);
-    private static final int LONGEST_REPORT = 300;
+
+    /** Enough for the reasons of several groups. What is longer quotes a whole page that a check got. */
+    private static final int LONGEST_REPORT = 1000;
 
     /** Says what is still missing, in words; empty if nothing is. */
     public interface Condition {

@@ -19,7 +19,6 @@ import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.Trait;
@@ -37,7 +36,7 @@ import java.util.function.Function;
 
 /** Takes the running jobs of one cluster through one round after another. */
 final class Rounds {
-    private static final int LONGEST_REASON = 120;
+
     private static final int MOST_REPEATS = 2;
 
     private final TrialRequest request;
@@ -205,9 +204,7 @@ final class Rounds {
         String why = cluster.timeline().redaction().apply(reasons.get(0));
         story.step("repeat them apart, since " + why, () -> {});
         disturbances.forEach(one -> place.passesOver(
-                one,
-                "will be repeated, since "
-                        + Phrases.shortened(why.lines().findFirst().orElse(""), LONGEST_REASON)));
+                one, "will be repeated, since " + why.lines().findFirst().orElse("")));
         repeatApart(disturbances);
         played.stream()
                 .flatMap(shared -> shared.verdicts().stream())

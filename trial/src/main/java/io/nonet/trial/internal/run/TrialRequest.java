@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.observe.Redaction;
@@ -15,6 +16,7 @@ import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.suspect.Suspicions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -101,6 +103,11 @@ public record TrialRequest(
 
     public boolean onlyStarts() {
         return selection.all().isEmpty();
+    }
+
+    /** Finds those that this trial would test, with the images that the user's engine has. */
+    public Suspicions suspicions() {
+        return new Suspicions(limits, onlyStarts(), TaskImages::config);
     }
 
     /** A text without the values that the user has given. */

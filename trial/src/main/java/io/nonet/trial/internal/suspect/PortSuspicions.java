@@ -1,0 +1,89 @@
+package io.nonet.trial.internal.suspect;
+
+import io.nonet.docker.internal.ImageConfig;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.round.Findings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Compares the ports that the services of a group use with those that its containers get, and that their images expose. */
+record PortSuspicions(GroupBlock group, Function<TaskBlock, Optional<ImageConfig>> images) {
+    private static final int FIRST_UNPRIVILEGED = 1024;
+
+    List<Finding> all() {
+        List<Finding> found = new ArrayList<>();
+        for (PortBlock port : group.ports()) {
+            if (group.lastingServices().stream().anyMatch(service -> uses(service, port))) {
+                of(port).ifPresent(
+                                text -> found.add(Findings.at(port.origin(), FindingType.NOT_STARTED.finding(text))));
+            }
+        }
+        return found;
+    }
+
+    /** A proxy may listen at the ports of a service in the mesh. */
+    private static boolean uses(ServiceBlock service, PortBlock port) {
+        return service.isAtHost()
+                && service.proxy().isEmpty()
+                && (service.port().equals(port.label())
+                        || service.checks().stream()
+                                .anyMatch(check -> check.port().equals(port.label())));
+    }
+
+    private Optional<String> of(PortBlock port) {
+        List<TaskBlock> tasks = group.tasks().stream()
+                .filter(task -> !group.isolates(task) || task.publishedPorts().contains(port.label()))
+                .filter(TaskBlock::lasts)
+                .toList();
+        if (tasks.isEmpty()) {
+            return Optional.of("No container gets the port " + port.label() + ". Add ports = [\"" + port.label()
+                    + "\"] to the task's config.");
+        }
+        List<ImageConfig> known = tasks.stream()
+                .flatMap(task -> images.apply(task).stream())
+                .filter(image -> !image.ports().isEmpty())
+                .toList();
+        if (known.size() < tasks.size()) {
+            return Optional.empty();
+        }
+        boolean isOnHost = tasks.stream().allMatch(task -> task.networkMode().equals("host"));
+        int target = port.to() > 0 && !isOnHost ? port.to() : port.number();
+        List<Integer> exposed = known.stream()
+                .flatMap(image -> image.ports().stream())
+                .distinct()
+                .toList();
+        if (!exposed.contains(target) && tasks.stream().noneMatch(task -> mayBeTold(task, port, target))) {
+            return Optional.of(mismatch(port, target, exposed, isOnHost ? "static" : "to"));
+        }
+        boolean lacksRoot = known.stream().noneMatch(ImageConfig::runsAsRoot)
+                && tasks.stream().noneMatch(TaskBlock::hasUser);
+        if (isOnHost && lacksRoot && port.isStatic() && target < FIRST_UNPRIVILEGED) {
+            return Optional.of("The image runs as user " + known.get(0).user() + ", who may not open port " + target
+                    + " in the host's network.");
+        }
+        return Optional.empty();
+    }
+
+    private static String mismatch(PortBlock port, int target, List<Integer> exposed, String setting) {
+        String numbers = exposed.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return "The port " + port.label() + " leads to " + (target > 0 ? "port " + target : "a random port")
+                + " of the task, but its image exposes " + numbers + ". Set "
+                + (exposed.size() == 1 ? setting + " = " + numbers : "\"" + setting + "\" to one of these") + ".";
+    }
+
+    /** Whether the job may tell a task to listen at a port: by its variable, by its number, or in a file whose text is elsewhere. */
+    private static boolean mayBeTold(TaskBlock task, PortBlock port, int number) {
+        Pattern mention = Pattern.compile("NOMAD_\\w*(PORT|ADDR)_"
+                + port.label().replaceAll("\\W", ".") + "\\b" + (number > 0 ? "|(?<!\\d)" + number + "(?!\\d)" : ""));
+        return !task.artifacts().isEmpty() || task.texts().get().stream().anyMatch(mention.asPredicate());
+    }
+}

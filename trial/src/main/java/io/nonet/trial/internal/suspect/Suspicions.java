@@ -1,0 +1,131 @@
+package io.nonet.trial.internal.suspect;
+
+import io.nonet.docker.internal.ImageConfig;
+import io.nonet.jobs.internal.model.DriverSettings;
+import io.nonet.jobs.internal.model.Mounts;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.advice.ServiceAdvice;
+import io.nonet.trial.internal.advice.ShutdownDelay;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The findings that a trial will probably have, by the job file and its images alone. No verdict depends on them.
+ *
+ * @param limits what they accept is not suspected
+ * @param onlyStarts whether nothing will disturb the job, so that only its start can fail
+ * @param images what the image of a task declares; empty if that is not known
+ */
+public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, Optional<ImageConfig>> images) {
+    /** For a usual trial, by the file alone. */
+    public static final Suspicions OF_FILE = new Suspicions(Limits.DEFAULT, false, task -> Optional.empty());
+
+    /** The worst first, and without secrets. */
+    public List<Finding> of(AdaptedJob job, Topology topology) {
+        List<Group> groups = Group.allOf(List.of(job.model()), topology).stream()
+                .filter(group -> group.count() > 0)
+                .toList();
+        List<Finding> found = new ArrayList<>();
+        groups.forEach(group -> found.addAll(new PortSuspicions(group.block(), images).all()));
+        if (!onlyStarts && !job.model().isBatch()) {
+            groups.forEach(group ->
+                    group.mainTasks().forEach(task -> ofData(group, task).ifPresent(found::add)));
+            groups.forEach(group -> ofRequests(group, groups).ifPresent(found::add));
+        }
+        return found.stream()
+                .map(finding -> new Finding(
+                        finding.id(),
+                        finding.kind(),
+                        job.file().withoutSecrets(finding.text()),
+                        finding.duration(),
+                        finding.call(),
+                        finding.location()))
+                .toList();
+    }
+
+    private Optional<Finding> ofData(Group group, TaskBlock task) {
+        boolean isCache =
+                group.services().stream().anyMatch(service -> limits.caches().contains(service.name()));
+        if (isCache || namesOtherStorage(task)) {
+            return Optional.empty();
+        }
+        // A mount above a declared volume does not count: Docker puts an unnamed volume over it.
+        List<String> unmounted = images.apply(task).stream()
+                .flatMap(image -> image.volumes().stream())
+                .map(Mounts::normalize)
+                .filter(path -> !limits.isInCache(path))
+                .filter(path -> task.settings().get().mountPoints().stream()
+                        .noneMatch(point -> point.contains("${") || (point + "/").startsWith(path + "/")))
+                .toList();
+        if (unmounted.isEmpty()) {
+            return Optional.empty();
+        }
+        return suspect(
+                FindingType.UNMOUNTED_VOLUME,
+                task.origin(),
+                "Task " + task.name()
+                        + " may lose data: its image declares a volume at " + Phrases.some(unmounted)
+                        + ", and the job mounts nothing there.");
+    }
+
+    /** Whether its settings may send its data to the allocation's folder, or to another mount. */
+    private static boolean namesOtherStorage(TaskBlock task) {
+        DriverSettings settings = task.settings().get();
+        List<String> texts = new ArrayList<>(task.texts().get());
+        texts.removeAll(settings.volumes());
+        if (task.mounts().stream().anyMatch(mount -> mount.block().isPresent())) {
+            // Such a block names its target once.
+            settings.mountPoints().forEach(texts::remove);
+        }
+        return Stream.concat(Stream.of("NOMAD_ALLOC_DIR", "alloc/data"), settings.mountPoints().stream())
+                .filter(path -> !path.matches(".*\\w\\.\\w+"))
+                .anyMatch(path -> texts.stream().anyMatch(text -> text.contains(path)));
+    }
+
+    private Optional<Finding> ofRequests(Group group, List<Group> all) {
+        if (group.services().isEmpty()
+                || limits.recovery()
+                || limits.maxOutage().isPresent()) {
+            return Optional.empty();
+        }
+        int instances = all.stream()
+                .filter(other -> group.services().stream().anyMatch(service -> other.provides(service.name())))
+                .mapToInt(Group::count)
+                .sum();
+        if (instances == 1 && !group.isSystem()) {
+            return suspect(
+                    FindingType.OUTAGE,
+                    group.origin(),
+                    "Group " + group.name() + " has one instance, so it is down while that is replaced.");
+        }
+        List<String> lacking = Stream.of(
+                        ServiceAdvice.check(group, List.of()), ShutdownDelay.whereLacking(group, List.of(), ""))
+                .flatMap(Optional::stream)
+                .map(change -> "no " + change.stanza())
+                .toList();
+        if (lacking.isEmpty() || limits.retries()) {
+            return Optional.empty();
+        }
+        return suspect(
+                FindingType.FAILED_REQUESTS,
+                group.origin(),
+                "Group " + group.name() + " may drop requests in a drain or an update: a service has "
+                        + String.join(" and ", lacking) + ".");
+    }
+
+    private static Optional<Finding> suspect(FindingType type, Origin block, String text) {
+        return Optional.of(Findings.at(block, type.finding(text)));
+    }
+}
