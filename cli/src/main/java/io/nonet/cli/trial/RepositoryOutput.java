@@ -11,7 +11,6 @@ import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.repository.Accepted;
-import io.nonet.pipeline.internal.repository.FindingText;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
@@ -134,11 +133,8 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
             if (one.isOpen() && type.canBeAccepted()) {
                 String text =
                         switch (type) {
-                            case CANNOT_RUN, UNSUPPORTED, REGRESSION -> FindingText.partOf(one.text());
-                            default ->
-                                one.isOfDisturbance() && one.kind() == Kind.FAILURE
-                                        ? FindingText.subjectOf(one.text())
-                                        : "";
+                            case CANNOT_RUN, UNSUPPORTED, REGRESSION -> one.excerpt();
+                            default -> one.isOfDisturbance() ? one.excerpt() : "";
                         };
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
                 if (one.isOfDisturbance() && !own.contains(one.step())) {
@@ -164,8 +160,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                         one -> one.acceptedBecause().orElseThrow(),
                         LinkedHashMap::new,
                         Collectors.mapping(
-                                one -> one.title()
-                                        + (one.isOfDisturbance() ? "" : " (" + FindingText.partOf(one.text()) + ")"),
+                                one -> one.title() + (one.isOfDisturbance() ? "" : " (" + one.excerpt() + ")"),
                                 Collectors.joining(", "))))
                 .entrySet()
                 .stream()

@@ -1,5 +1,7 @@
 package io.nonet.scenarios.fit;
 
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
@@ -69,7 +71,7 @@ public final class ClusterFit {
             return onOwnClients(jobs);
         }
         List<Demand> demands = demands(jobs);
-        List<String> unmet = new ArrayList<>();
+        List<Obstacle> unmet = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
         List<Client> clients = new ArrayList<>(
                 Stream.generate(Client::new).limit(base.nomadClients().size()).toList());
@@ -79,14 +81,14 @@ public final class ClusterFit {
             int least = demand.leastClientsAmong(demands);
             int found = place(
                     demand, Math.max(base.nomadClients().size(), demand.canUseASpare() ? least + 1 : least), clients);
-            whyTooFew(demand, found, clients.size()).ifPresent(unmet::add);
+            whyTooFew(demand, found, clients.size()).map(Obstacle::of).ifPresent(unmet::add);
             remark(demand, found, least).ifPresent(remarks::add);
         }
         Topology topology = base;
         try {
             topology = withRegionAndApi(new ClientNodes(base, clients, allowsPrivileged).topology(jobs), jobs);
         } catch (TopologyException e) {
-            unmet.add("no cluster can have what is asked for: " + e.getMessage());
+            unmet.add(Obstacle.of("no cluster can have what is asked for: " + e.getMessage()));
         }
         topology = withComponents(topology, jobs);
         unmet.addAll(obstacles(topology, jobs));
@@ -94,7 +96,7 @@ public final class ClusterFit {
                 topology,
                 Stream.concat(Differences.between(base, topology).stream(), remarks.stream())
                         .toList(),
-                unmet);
+                new ObstacleList(unmet));
     }
 
     private FittedCluster onOwnClients(List<AdaptedJob> jobs) {
@@ -102,14 +104,14 @@ public final class ClusterFit {
             return complete(base, jobs);
         }
         OwnClients clients = new OwnClients(base);
-        List<String> unmet = new ArrayList<>();
+        List<Obstacle> unmet = new ArrayList<>();
         for (Demand demand : demands(jobs)) {
             unmet.addAll(ofMachines(demand));
             demand.constraints.removeIf(one -> machines.decide(one.property().orElseThrow()));
             int found = clients.place(demand);
             if (found < demand.leastClients()) {
-                unmet.add(demand + " needs " + demand.leastClients() + " client(s), and " + found
-                        + " fit. If you have more, say how many with nomad-clients in nonet.yaml");
+                unmet.add(Obstacle.of(demand + " needs " + demand.leastClients() + " client(s), and " + found
+                        + " fit. If you have more, say how many with nomad-clients in nonet.yaml"));
             }
         }
         if (!allowsPrivileged) {
@@ -120,17 +122,18 @@ public final class ClusterFit {
         try {
             topology = withApi(clients.topology(assumed::add), jobs);
         } catch (TopologyException e) {
-            unmet.add("no cluster can have what is asked for: " + e.getMessage());
+            unmet.add(Obstacle.of("no cluster can have what is asked for: " + e.getMessage()));
         }
         assumed.addAll(Differences.ofCluster(base, topology));
         unmet.addAll(obstacles(topology, jobs));
-        return new FittedCluster(topology, assumed, unmet);
+        return new FittedCluster(topology, assumed, new ObstacleList(unmet));
     }
 
     /** Adds only Vault and Connect, if jobs need them and the cluster is not like the user's, and names what keeps a job from running whatever its placement. */
     public static FittedCluster complete(Topology base, List<AdaptedJob> jobs) {
         Topology topology = base.like().isPresent() ? base : withComponents(base, jobs);
-        return new FittedCluster(topology, Differences.ofCluster(base, topology), obstacles(topology, jobs));
+        return new FittedCluster(
+                topology, Differences.ofCluster(base, topology), new ObstacleList(obstacles(topology, jobs)));
     }
 
     private static Topology withComponents(Topology topology, List<AdaptedJob> jobs) {
@@ -146,7 +149,7 @@ public final class ClusterFit {
         if (base.like().isPresent()) {
             return onOwnClients(jobs);
         }
-        List<String> unmet = new ArrayList<>();
+        List<Obstacle> unmet = new ArrayList<>();
         boolean isKnown = base.configuration().stream().noneMatch(own -> own.agent() == Agent.NOMAD);
         for (Demand demand : demands(jobs)) {
             unmet.addAll(ofMachines(demand));
@@ -158,15 +161,16 @@ public final class ClusterFit {
                         .filter(one -> base.nomadClients().stream()
                                 .anyMatch(client -> !ClientProperties.mayHold(one, base, client)))
                         .map(Constraint::toString);
-                unmet.add(demand + " needs " + demand.leastClients() + " client(s), and " + allowed.size() + " fit"
+                unmet.add(Obstacle.of(demand + " needs " + demand.leastClients() + " client(s), and " + allowed.size()
+                        + " fit"
                         + Stream.concat(lacking, demand.hostNetworks().stream().map(name -> "host network " + name))
                                 .map(lack -> "; it asks for " + lack)
-                                .collect(Collectors.joining()));
+                                .collect(Collectors.joining())));
             }
         }
         FittedCluster completed = complete(base, jobs);
-        unmet.addAll(completed.unmet());
-        return new FittedCluster(completed.topology(), completed.assumed(), unmet);
+        unmet.addAll(completed.obstacles().all());
+        return new FittedCluster(completed.topology(), completed.assumed(), new ObstacleList(unmet));
     }
 
     /** System jobs come last, so that they are on the clients of the others, too. */
@@ -178,10 +182,10 @@ public final class ClusterFit {
                 .toList();
     }
 
-    private List<String> ofMachines(Demand demand) {
+    private List<Obstacle> ofMachines(Demand demand) {
         return demand.constraints.stream()
                 .flatMap(one -> machines.whyNot(one).stream())
-                .map(reason -> demand + " " + reason)
+                .map(reason -> Obstacle.of(demand + " " + reason))
                 .toList();
     }
 
@@ -253,18 +257,19 @@ public final class ClusterFit {
         return job.model().region().replaceFirst("^global$", "");
     }
 
-    private static List<String> obstacles(Topology topology, List<AdaptedJob> jobs) {
-        List<String> found = new ArrayList<>();
+    private static List<Obstacle> obstacles(Topology topology, List<AdaptedJob> jobs) {
+        List<Obstacle> found = new ArrayList<>();
         for (AdaptedJob job : jobs) {
             String prefix = jobs.size() == 1 ? "" : job.file().name() + ": ";
-            job.obstacles(topology).forEach(obstacle -> found.add(prefix + obstacle));
+            job.obstacleList(topology).all().forEach(obstacle -> found.add(obstacle.prefixed(prefix)));
             if (!job.refusals(topology).isEmpty()) {
                 continue;
             }
-            job.obstaclesInNewVault().forEach(obstacle -> found.add(prefix + obstacle));
+            job.obstaclesInNewVault()
+                    .forEach(obstacle -> found.add(Obstacle.of(obstacle).prefixed(prefix)));
             if (!region(job).isEmpty() && !region(job).equals(topology.region())) {
-                found.add(prefix + "the job is for the region " + region(job) + ", and the cluster has only "
-                        + topology.region());
+                found.add(Obstacle.of(prefix + "the job is for the region " + region(job)
+                        + ", and the cluster has only " + topology.region()));
             }
         }
         return found;

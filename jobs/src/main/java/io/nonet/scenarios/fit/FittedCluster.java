@@ -1,5 +1,6 @@
 package io.nonet.scenarios.fit;
 
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.topology.Topology;
 import java.util.List;
 
@@ -7,11 +8,19 @@ import java.util.List;
  * The result of a {@link ClusterFit}.
  *
  * @param assumed what the cluster has for the jobs, in words
- * @param unmet why jobs cannot run on it, in words; empty if they can
+ * @param obstacles why jobs cannot run on it; its type is not part of the API
  */
-public record FittedCluster(Topology topology, List<String> assumed, List<String> unmet) {
+public record FittedCluster(Topology topology, List<String> assumed, ObstacleList obstacles) {
     public FittedCluster {
         assumed = List.copyOf(assumed);
-        unmet = unmet.stream().distinct().toList();
+    }
+
+    public FittedCluster(Topology topology, List<String> assumed, List<String> unmet) {
+        this(topology, assumed, ObstacleList.ofTexts(unmet));
+    }
+
+    /** Why jobs cannot run on it, in words; empty if they can. */
+    public List<String> unmet() {
+        return obstacles.texts();
     }
 }

@@ -10,6 +10,8 @@ import io.nonet.jobs.internal.mistakes.References;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.jobs.internal.refusals.Refusals;
@@ -17,7 +19,6 @@ import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.JobSecrets;
-import io.nonet.junit.Story;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
@@ -37,15 +38,23 @@ import java.util.stream.Stream;
  * @param unset the variables that have no value, unless the job has stand-ins. It cannot run then; placeholders only let it be read
  * @param model what Nonet has read from the job; its type is not part of the API
  * @param written the job before stand-ins and shared volumes, as the user's own agents would get it
+ * @param newerNeeds the settings that were left out, and that its own tasks need; their type is not part of the API
  */
 public record AdaptedJob(
-        JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset, JobModel model, JobSpec written) {
+        JobFile file,
+        JobSpec spec,
+        Substitutes substitutes,
+        List<String> unset,
+        JobModel model,
+        JobSpec written,
+        List<Obstacle> newerNeeds) {
     public AdaptedJob {
         unset = List.copyOf(unset);
+        newerNeeds = List.copyOf(newerNeeds);
     }
 
     public AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset, JobModel model) {
-        this(file, spec, substitutes, unset, model, spec);
+        this(file, spec, substitutes, unset, model, spec, List.of());
     }
 
     public AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset) {
@@ -89,7 +98,13 @@ public record AdaptedJob(
         AdaptedJob read = runnable().withoutCsi();
         AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read.withOwnBuilds();
         return new AdaptedJob(
-                job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset, job.model, spec);
+                job.file,
+                job.spec,
+                job.substitutes.changing(file::withoutSecrets),
+                job.unset,
+                job.model,
+                spec,
+                new ObstacleList(newerNeeds).changing(file::withoutSecrets).all());
     }
 
     /** Fills in what Nomad misses, until it parses the file or misses something else. */
@@ -135,11 +150,12 @@ public record AdaptedJob(
                 }
                 if (filled.equals(hcl)) {
                     // Nomad's advice to use its old parser would only hide the error.
-                    String reason = Story.reason(e).replaceFirst(".*-hcl1.*\\n", "");
+                    Obstacle reason = e.obstacle().changing(text -> text.replaceFirst(".*-hcl1.*\\n", ""));
                     throw new JobFileException(
                             unset.isEmpty()
                                     ? reason
-                                    : reason + "\nThis is with placeholders. " + Obstacles.ofUnset(unset),
+                                    : reason.followedBy("\nThis is with placeholders. "
+                                            + Obstacles.ofUnset(unset).text()),
                             e);
                 }
                 unset.addAll(more);
@@ -163,11 +179,15 @@ public record AdaptedJob(
                 JobSpec fitted = rewrite == Rewrite.ALWAYS
                         ? NewerJob.withoutNewerNeeds(spec, JobModel.of(spec, file.name(), file.hcl()), newer::add)
                         : spec;
+                List<Obstacle> needs = NewerJob.needs(file.name(), newer);
                 return new AdaptedJob(
                         file,
                         fitted,
-                        new Substitutes(false, madeUp, notChecked).and(NewerJob.substitutes(newer)),
-                        unset);
+                        new Substitutes(false, madeUp, notChecked).and(NewerJob.substitutes(newer, needs)),
+                        unset,
+                        JobModel.of(fitted, file.name(), file.hcl()),
+                        fitted,
+                        needs);
             }
             hcl = older;
         }
@@ -185,7 +205,7 @@ public record AdaptedJob(
         }
         References references = new References(job.spec, job.file.hcl());
         if (!references.mistakes().isEmpty() && !job.file.reading().isOldVersion()) {
-            throw job.refusal(references.mistakes()).without(GivenValues.redaction(job.file));
+            throw job.refusal(new ObstacleList(references.mistakes())).without(GivenValues.redaction(job.file));
         }
         return references.caveats();
     }
@@ -267,9 +287,9 @@ public record AdaptedJob(
     }
 
     private AdaptedJob withStandIns() {
-        List<String> mistakes = new FileMistakes(spec, model, false).inDrivers();
+        List<Obstacle> mistakes = new FileMistakes(spec, model, false).inDrivers();
         if (!mistakes.isEmpty()) {
-            throw refusal(mistakes).without(GivenValues.redaction(file));
+            throw refusal(new ObstacleList(mistakes)).without(GivenValues.redaction(file));
         }
         StandIns standIns =
                 new StandIns(spec, text -> !unset.isEmpty() && VariablePlaceholders.mayHaveMade(text, file.hcl()));
@@ -318,7 +338,14 @@ public record AdaptedJob(
     }
 
     AdaptedJob with(JobNeeds needs, JobSpec changed, Substitutes more) {
-        return new AdaptedJob(file.withNeeds(needs), changed, substitutes.and(more), unset);
+        return new AdaptedJob(
+                file.withNeeds(needs),
+                changed,
+                substitutes.and(more),
+                unset,
+                JobModel.of(changed, file.name(), file.hcl()),
+                changed,
+                newerNeeds);
     }
 
     /** The keys and variables that its templates wait for, and what a dispatch requires, unless they were given. */
@@ -390,9 +417,9 @@ public record AdaptedJob(
 
     /**
      * What the agents of this topology would refuse of it, each with its line and the agents' setting. Empty unless the topology is like the
-     * user's cluster. Stand-ins do not change it.
+     * user's cluster. Stand-ins do not change it. The type of the elements is not part of the API.
      */
-    public List<String> refusals(Topology topology) {
+    public List<Obstacle> refusals(Topology topology) {
         if (topology.like().isEmpty() || !unset.isEmpty()) {
             return List.of();
         }
@@ -401,22 +428,29 @@ public record AdaptedJob(
                         written,
                         JobModel.of(written, file.name(), file.hcl()),
                         file.needs().sharing().keySet())
-                .all().stream().map(file::withoutSecrets).toList();
+                .all().stream()
+                        .map(refusal -> refusal.changing(file::withoutSecrets))
+                        .toList();
     }
 
     /** All that keeps it from running on a cluster of this topology, each with a remedy. Its placement is not among that. */
     public List<String> obstacles(Topology topology) {
-        List<String> refusals = refusals(topology);
+        return obstacleList(topology).texts();
+    }
+
+    /** The same as values, whose type is not part of the API. */
+    public ObstacleList obstacleList(Topology topology) {
+        List<Obstacle> refusals = refusals(topology);
         if (!refusals.isEmpty()) {
-            return refusals;
+            return new ObstacleList(refusals);
         }
-        List<String> found = new ArrayList<>(Obstacles.of(this, topology));
+        List<Obstacle> found = new ArrayList<>(Obstacles.of(this, topology));
         try {
             var unused = PlannedJob.fitToVersion(topology, this, warning -> {});
         } catch (JobFileException e) {
-            found.add(Story.reason(e));
+            found.add(e.obstacle());
         }
-        return found;
+        return new ObstacleList(found);
     }
 
     /** Why Nomad calls the job invalid, with a line for each error; empty if it does not. Needs no agent on that machine. */
@@ -466,14 +500,20 @@ public record AdaptedJob(
         return substitutes.madeUp().isEmpty()
                 ? refusal
                 : new JobFileException(
-                        Story.reason(refusal) + "\nThis is with what Nonet made up: "
-                                + String.join("; ", substitutes.madeUp()),
+                        refusal.obstacle()
+                                .followedBy("\nThis is with what Nonet made up: "
+                                        + String.join("; ", substitutes.madeUp())),
                         refusal);
     }
 
     /** The refusal of a job, for these reasons. */
     public JobFileException refusal(List<String> reasons) {
+        return refusal(ObstacleList.ofTexts(reasons));
+    }
+
+    /** The same for values, whose type is not part of the API. */
+    public JobFileException refusal(ObstacleList reasons) {
         return new JobFileException(
-                file.name() + ": job " + spec.id() + " cannot run:\n  - " + String.join("\n  - ", reasons));
+                Obstacle.listing(file.name() + ": job " + spec.id() + " cannot run:", reasons.all()));
     }
 }

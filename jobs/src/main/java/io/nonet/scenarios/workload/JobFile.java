@@ -254,12 +254,12 @@ public record JobFile(
             spec = parser.get();
         } catch (JobFileException e) {
             throw TemplateSigns.ofRefused(this, Story.reason(e))
-                    .map(words -> new JobFileException(words, e))
+                    .map(template -> new JobFileException(template, e))
                     .orElseGet(() -> new NeededVersion(name, topology).explain(e, hcl))
                     .without(GivenValues.redaction(this));
         }
-        TemplateSigns.ofParsed(this, spec).ifPresent(words -> {
-            throw new JobFileException(withoutSecrets(words));
+        TemplateSigns.ofParsed(this, spec).ifPresent(template -> {
+            throw new JobFileException(template.changing(this::withoutSecrets));
         });
         return spec;
     }

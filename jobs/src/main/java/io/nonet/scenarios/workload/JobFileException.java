@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.junit.Story;
 import io.nonet.observe.Redaction;
 import java.util.Objects;
@@ -11,6 +12,7 @@ public final class JobFileException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private transient @Nullable String withValues;
+    private transient @Nullable Obstacle obstacle;
 
     JobFileException(String message, Throwable cause) {
         super(message, cause);
@@ -20,6 +22,22 @@ public final class JobFileException extends RuntimeException {
         super(message);
     }
 
+    /** The type of the argument is not part of the API. */
+    public JobFileException(Obstacle obstacle) {
+        super(obstacle.text());
+        this.obstacle = obstacle;
+    }
+
+    JobFileException(Obstacle obstacle, Throwable cause) {
+        super(obstacle.text(), cause);
+        this.obstacle = obstacle;
+    }
+
+    /** The message as a value, whose type is not part of the API. */
+    public Obstacle obstacle() {
+        return obstacle == null ? Obstacle.of(Story.reason(this)) : obstacle;
+    }
+
     /** The same without secrets. If it has any, it loses its causes, which a stack trace prints. */
     JobFileException without(Redaction redaction) {
         if (Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
@@ -27,7 +45,7 @@ public final class JobFileException extends RuntimeException {
                 .allMatch(reason -> redaction.apply(reason).equals(reason))) {
             return this;
         }
-        JobFileException hidden = new JobFileException(redaction.apply(Story.reason(this)));
+        JobFileException hidden = new JobFileException(obstacle().changing(redaction::apply));
         hidden.withValues = reasonWithValues();
         return hidden;
     }

@@ -3,6 +3,8 @@ package io.nonet.scenarios.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
@@ -32,9 +34,13 @@ final class NeededVersion {
     /**
      * A setting of the job that not all versions accept.
      *
-     * @param where such as {@code line 3: ui in job}
+     * @param what such as {@code ui in job}
      */
-    private record Use(VersionRange accepted, String where) {}
+    private record Use(VersionRange accepted, Origin block, String what) {
+        Use(VersionRange accepted, String what) {
+            this(accepted, new Origin("", "", 0), what);
+        }
+    }
 
     NeededVersion(String file, Topology topology) {
         this.file = file;
@@ -52,13 +58,13 @@ final class NeededVersion {
             settings(Kind.BLOCK, Kind.ATTRIBUTE)
                     .filter(setting -> setting.name().equals(entry.name()))
                     .forEach(setting ->
-                            uses.add(new Use(setting.versions(), "line " + entry.line() + ": " + words(setting))));
+                            uses.add(new Use(setting.versions(), new Origin("", file, entry.line()), words(setting))));
         }
         settings(Kind.VALUE)
                 .filter(setting -> message.contains(setting.sign()))
                 .forEach(setting -> uses.add(new Use(setting.versions(), setting.name())));
         return needs(uses)
-                .map(needs -> new JobFileException(message + "\n" + needs, refusal))
+                .map(needs -> new JobFileException(needs.changing(text -> message + "\n" + text), refusal))
                 .orElse(refusal);
     }
 
@@ -70,15 +76,15 @@ final class NeededVersion {
                     .filter(setting -> setting.name().equals(task.driver() + "." + option))
                     .forEach(setting -> uses.add(new Use(
                             setting.versions(),
-                            task.settings().get().origin().locate("task " + task.name() + ": " + words(setting))))));
+                            task.settings().get().origin(),
+                            "task " + task.name() + ": " + words(setting)))));
         }
         for (TemplateBlock template : job.templates()) {
             template.content()
                     .get()
                     .syntax()
                     .newerFunctions()
-                    .forEach((name, range) ->
-                            uses.add(new Use(range, template.origin().locate("the function " + name))));
+                    .forEach((name, range) -> uses.add(new Use(range, template.origin(), "the function " + name)));
         }
         List<String> datacenters = job.datacenters();
         if (!datacenters.isEmpty() && datacenters.stream().allMatch(name -> name.contains("*"))) {
@@ -98,7 +104,7 @@ final class NeededVersion {
                 .map(setting -> new Use(setting.versions(), setting.sign()))
                 .distinct()
                 .toList();
-        return needs(uses).map(needs -> "The job runs without some of its fields. " + needs);
+        return needs(uses).map(needs -> "The job runs without some of its fields. " + needs.text());
     }
 
     /** Adds the fields that say something, each after the field that contains it. Nomad prints the others, too. */
@@ -126,18 +132,24 @@ final class NeededVersion {
     }
 
     /** Which of these the cluster does not accept, and a version that accepts all; empty if the cluster does. */
-    private Optional<String> needs(List<Use> uses) {
-        String refused = uses.stream()
+    private Optional<Obstacle> needs(List<Use> uses) {
+        List<Use> refused = uses.stream()
                 .filter(use -> !versions.stream().allMatch(use.accepted()::contains))
-                .map(use -> "\n  - " + use.where() + " needs Nomad " + inWords(use.accepted()))
+                .toList();
+        if (refused.isEmpty()) {
+            return Optional.empty();
+        }
+        String list = refused.stream()
+                .map(use -> "\n  - " + use.block().locate(use.what()) + " needs Nomad " + inWords(use.accepted()))
                 .collect(Collectors.joining());
-        String remedy = accepting(uses.stream().map(Use::accepted).toList())
-                .map(version -> MadeUp.versionChoice(version) + ".")
+        Optional<String> needed = accepting(uses.stream().map(Use::accepted).toList());
+        String remedy = needed.map(version -> MadeUp.versionChoice(version) + ".")
                 .orElse("remove these, or the older settings that newer versions refuse.");
-        return refused.isEmpty()
-                ? Optional.empty()
-                : Optional.of(file + " needs another version of Nomad than " + String.join(" and ", versions) + ":"
-                        + refused + "\n  What to do: " + remedy);
+        String text = file + " needs another version of Nomad than " + String.join(" and ", versions) + ":" + list
+                + "\n  What to do: " + remedy;
+        return Optional.of(Obstacle.of(text)
+                .about(refused.stream().map(Use::block).toList())
+                .needing(needed));
     }
 
     /** The oldest release to suggest that is in all these ranges. */

@@ -87,6 +87,12 @@ final class NeutralSubstitutes {
         }
         AdaptedJob changed = job.with(job.file().needs(), editor.spec(), Substitutes.of(changes));
         return new AdaptedJob(
-                job.file(), changed.spec(), changed.substitutes(), job.unset(), changed.model(), job.written());
+                job.file(),
+                changed.spec(),
+                changed.substitutes(),
+                job.unset(),
+                changed.model(),
+                job.written(),
+                job.newerNeeds());
     }
 }

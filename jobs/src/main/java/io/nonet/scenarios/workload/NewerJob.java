@@ -9,6 +9,7 @@ import io.nonet.jobs.internal.edit.NewerSyntax.Use;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.jobs.internal.model.TemplateBlock;
@@ -135,23 +136,32 @@ final class NewerJob {
         return editor.spec();
     }
 
-    static Substitutes substitutes(List<Use> uses) {
+    /** The settings without which only stand-ins can run, each once. */
+    static List<Obstacle> needs(String file, List<Use> uses) {
+        String version = NeededVersion.accepting(
+                        uses.stream().map(Use::versions).toList())
+                .orElseThrow();
+        Map<String, Obstacle> needs = new LinkedHashMap<>();
+        for (Use use : uses) {
+            if (use.treatment() == Treatment.NEED) {
+                String statement = use.words() + " needs Nomad " + NeededVersion.inWords(use.versions()) + ". "
+                        + MadeUp.versionChoice(version);
+                needs.putIfAbsent(
+                        use.words(),
+                        new Origin("", file, use.line()).obstacle(statement).needing(Optional.of(version)));
+            }
+        }
+        return List.copyOf(needs.values());
+    }
+
+    static Substitutes substitutes(List<Use> uses, List<Obstacle> needs) {
         List<String> madeUp = new ArrayList<>(words(uses, use -> use.treatment() == Treatment.TRANSLATE));
         List<String> leftOut = words(uses, use -> use.treatment() != Treatment.TRANSLATE);
         if (!leftOut.isEmpty()) {
             madeUp.add("a file for Nomad " + Versions.DEFAULT.nomad() + ", without " + String.join(", ", leftOut));
         }
-        String version = NeededVersion.accepting(
-                        uses.stream().map(Use::versions).toList())
-                .orElseThrow();
-        Map<String, String> needs = new LinkedHashMap<>();
-        uses.stream()
-                .filter(use -> use.treatment() == Treatment.NEED)
-                .forEach(use -> needs.putIfAbsent(
-                        use.words(),
-                        "line " + use.line() + ": " + use.words() + " needs Nomad "
-                                + NeededVersion.inWords(use.versions()) + ". " + MadeUp.versionChoice(version)));
-        List<String> notChecked = new ArrayList<>(needs.values());
+        List<String> notChecked =
+                new ArrayList<>(needs.stream().map(Obstacle::text).toList());
         words(uses, use -> use.treatment() == Treatment.CAVEAT)
                 .forEach(setting -> notChecked.add("the effect of " + setting + ", which was left out"));
         return new Substitutes(false, madeUp, notChecked);

@@ -2,17 +2,16 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,27 +23,25 @@ import java.util.stream.Collectors;
 final class Obstacles {
     private Obstacles() {}
 
-    static List<String> of(AdaptedJob job, Topology topology) {
+    static List<Obstacle> of(AdaptedJob job, Topology topology) {
         JobModel model = job.model();
-        List<String> found = new ArrayList<>();
+        List<Obstacle> found = new ArrayList<>();
         if (!job.unset().isEmpty()) {
             found.add(ofUnset(job.unset()));
         }
         found.addAll(unsupported(model));
         if (!job.substitutes().standIns()) {
-            job.substitutes().notChecked().stream()
-                    .filter(gap -> MadeUp.neededVersion(gap).isPresent())
-                    .forEach(gap -> found.add(gap + ". --stand-ins tests the file without it"));
+            job.newerNeeds().forEach(need -> found.add(need.followedBy(". --stand-ins tests the file without it")));
         }
         if (job.substitutes().standIns() && !topology.offline()) {
-            found.add("stand-ins need a cluster that is offline; launch it with --offline");
+            found.add(Obstacle.of("stand-ins need a cluster that is offline; launch it with --offline"));
         }
         if (job.usesVault() && !topology.vault()) {
-            found.add("it needs Vault, which this cluster lacks; launch it with --vault");
+            found.add(Obstacle.of("it needs Vault, which this cluster lacks; launch it with --vault"));
         }
         boolean needsEnvoy = !model.proxies().isEmpty();
         if ((needsEnvoy || !job.file().needs().mesh().equals(MeshNeeds.NONE)) && !topology.connect()) {
-            found.add("it needs Consul Connect, which this cluster lacks; launch it with --connect");
+            found.add(Obstacle.of("it needs Consul Connect, which this cluster lacks; launch it with --connect"));
         }
         // Nomad itself would only name a constraint on Consul's version, which is not in the file.
         model.allServices().stream()
@@ -53,7 +50,7 @@ final class Obstacles {
                 .ifPresent(
                         service -> found.add(
                                 service.origin()
-                                        .locate(
+                                        .obstacle(
                                                 service
                                                         + " registers in Consul, which this cluster lacks; launch it with Consul, or set provider = \"nomad\"")));
         for (GroupBlock group : model.groups()) {
@@ -69,7 +66,7 @@ final class Obstacles {
                             found.add(
                                     ports.get(0)
                                             .origin()
-                                            .locate(
+                                            .obstacle(
                                                     "group " + group.name() + " has the static port " + number
                                                             + " on several host networks, and a node has one address. --stand-ins moves it"));
                         }
@@ -79,9 +76,9 @@ final class Obstacles {
                 .forEach(task -> ofTask(
                         task,
                         topology,
-                        (block, obstacle) -> found.add(block.locate("task " + task.name() + " " + obstacle))));
+                        (block, obstacle) -> found.add(block.obstacle("task " + task.name() + " " + obstacle))));
         if (!found.isEmpty()) {
-            TemplateSigns.doubt(model).ifPresent(doubt -> found.add("this may not be " + doubt));
+            TemplateSigns.doubt(model).ifPresent(doubt -> found.add(Obstacle.of("this may not be " + doubt)));
         }
         return found;
     }
@@ -90,7 +87,15 @@ final class Obstacles {
         return inVault.stream().map(thing -> "a task needs " + thing).toList();
     }
 
-    static String ofUnset(List<String> variables) {
+    static Obstacle ofUnset(List<String> variables) {
+        return Obstacle.ofParts(
+                unset(variables),
+                variables.stream()
+                        .map(name -> Obstacle.of(unset(List.of(name))))
+                        .toList());
+    }
+
+    private static String unset(List<String> variables) {
         return variables.stream().map(name -> "Unset variable \"" + name + "\"").collect(Collectors.joining(", "))
                 + ". Set it with --var NAME=VALUE, --var-file FILE or NOMAD_VAR_NAME.";
     }
@@ -142,9 +147,9 @@ final class Obstacles {
     }
 
     /** The features that no cluster of Nonet has, each with what to remove. */
-    static Set<String> unsupported(JobModel job) {
-        Set<String> found = new LinkedHashSet<>();
-        BiConsumer<Origin, String> add = (block, feature) -> found.add(block.locate("not supported in " + feature));
+    static List<Obstacle> unsupported(JobModel job) {
+        List<Obstacle> found = new ArrayList<>();
+        BiConsumer<Origin, String> add = (block, feature) -> found.add(block.obstacle("not supported in " + feature));
         for (GroupBlock group : job.groups()) {
             String name = "group " + group.name() + ": ";
             group.networks().stream()

@@ -11,6 +11,7 @@ import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.ClientProperties;
@@ -143,8 +144,8 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         cluster.timeline().keepSecret(GivenValues.toHide(file));
         Topology topology = cluster.topology();
         Story story = new Story(cluster.timeline());
-        List<String> obstacles = job.obstacles(topology);
-        if (!obstacles.isEmpty()) {
+        ObstacleList obstacles = job.obstacleList(topology);
+        if (!obstacles.all().isEmpty()) {
             throw job.refusal(obstacles);
         }
         JavaDriver.provide(cluster, job.model());
@@ -208,16 +209,14 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
             DriverSettings settings = task.settings().get();
             for (Map.Entry<String, String> mode : settings.namespaceModes().entrySet()) {
                 if (task.driver().equals("docker")) {
-                    throw new JobFileException(
-                            ("%s: %s has %s_mode, which clients of Nomad %s must allow\n  What to do: give them"
-                                            + " the block plugin \"docker\" of your own clients, with allowed_modes { %3$s = [\"%s\"] };"
+                    String statement =
+                            ("task %s has %s_mode, which clients of Nomad %s must allow\n  What to do: give them"
+                                            + " the block plugin \"docker\" of your own clients, with allowed_modes { %2$s = [\"%s\"] };"
                                             + " docs/topology.md says how")
                                     .formatted(
-                                            file.name(),
-                                            settings.origin().locate("task " + task.name()),
-                                            mode.getKey(),
-                                            Placement.scheduler(topology),
-                                            mode.getValue()));
+                                            task.name(), mode.getKey(), Placement.scheduler(topology), mode.getValue());
+                    throw new JobFileException(
+                            settings.origin().obstacle(statement).prefixed(file.name() + ": "));
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
@@ -29,7 +30,7 @@ final class TemplateSigns {
     private TemplateSigns() {}
 
     /** What to tell about a file that Nomad refuses; empty unless it is a template. */
-    static Optional<String> ofRefused(JobFile file, String error) {
+    static Optional<Obstacle> ofRefused(JobFile file, String error) {
         List<String> lines = TemplateLine.hcl(file.hcl());
         Stream<String> wrong = LINE_OF_ERROR
                 .matcher(error)
@@ -56,7 +57,7 @@ final class TemplateSigns {
     }
 
     /** The same for a file that Nomad parses, since the gaps are all in its texts. */
-    static Optional<String> ofParsed(JobFile file, JobSpec spec) {
+    static Optional<Obstacle> ofParsed(JobFile file, JobSpec spec) {
         JobModel job = JobModel.of(spec);
         // No template of a task belongs in any of these.
         List<String> texts =
@@ -105,14 +106,16 @@ final class TemplateSigns {
                                         template.content().get().text().contains("{% include "))));
     }
 
-    private static Optional<String> explain(JobFile file, List<String> texts) {
+    private static Optional<Obstacle> explain(JobFile file, List<String> texts) {
         return TemplateLanguage.of(texts)
                 .map(language ->
                         language == TemplateLanguage.LEVANT && isInPack(file) ? TemplateLanguage.PACK : language)
-                .map(language -> language.refusal(file.name())
-                        + "\n  What to do: ./nonet init writes a command that renders it with your values. This one has placeholders:\n    "
-                        + Recipe.advice(language, file.name(), file.hcl(), System.getenv()) + " | ./nonet try -"
-                        + "\n  Or test the job as it runs: nomad job inspect JOB | ./nonet try -");
+                .map(language -> Obstacle.ofTemplate(
+                        file.name() + ": this is " + language.words() + ", not a job file."
+                                + "\n  What to do: ./nonet init writes a command that renders it with your values. This one has placeholders:\n    "
+                                + Recipe.advice(language, file.name(), file.hcl(), System.getenv()) + " | ./nonet try -"
+                                + "\n  Or test the job as it runs: nomad job inspect JOB | ./nonet try -",
+                        language));
     }
 
     private static boolean isInPack(JobFile file) {

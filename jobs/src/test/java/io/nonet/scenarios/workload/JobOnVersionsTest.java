@@ -188,7 +188,7 @@ class JobOnVersionsTest {
     void refusesWhatOnlyNewerVersionsHaveAndNonetLacks() {
         JobSpec spec = group("'Volumes':{'a':{'Name':'a','Sticky':true}},'Tasks':[{'Secrets':[{'Provider':'aws'}]}]");
 
-        assertThat(String.join(" ", Obstacles.unsupported(JobModel.of(spec)))).contains("sticky", "secret");
+        assertThat(Obstacles.unsupported(JobModel.of(spec)).toString()).contains("sticky", "secret");
         assertThat(Obstacles.unsupported(
                         JobModel.of(group("'Tasks':[{'Secrets':[{'Provider':'nomad'},{'Provider':'vault'}]}]"))))
                 .isEmpty();

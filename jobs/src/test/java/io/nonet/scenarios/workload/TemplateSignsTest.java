@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.testing.TestingJob;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class TemplateSignsTest {
         JobFile file = new JobFile("web.hcl", "job \"${name}\" {\n}");
 
         assertThat(TemplateSigns.ofRefused(file, "Use -hcl1. web.hcl:1,6-8: Invalid string literal")
-                        .flatMap(reason -> TemplateLanguage.ofRefusal("web.hcl", reason)))
+                        .flatMap(Obstacle::template))
                 .contains(TemplateLanguage.TERRAFORM);
     }
 

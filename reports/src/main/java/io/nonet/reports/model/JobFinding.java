@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param id stable, such as {@code outage}; {@code docs/findings.md} lists them
  * @param step a disturbance, {@link JobReport#START} or {@link JobReport#DRY_RUN}
+ * @param excerpt the words by which an entry of {@code accept} tells it from others with its id; may be empty
  * @param places at least one, the likeliest first
  * @param acceptedBecause the user's reason; empty if it is not accepted
  */
@@ -17,6 +18,7 @@ public record JobFinding(
         Kind kind,
         String step,
         String text,
+        String excerpt,
         List<Place> places,
         List<Advice> advice,
         Optional<String> acceptedBecause) {

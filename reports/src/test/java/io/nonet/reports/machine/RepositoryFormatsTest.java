@@ -79,6 +79,7 @@ class RepositoryFormatsTest {
                 Kind.FAILURE,
                 "killed-task",
                 "x".repeat(100_000),
+                "",
                 List.of(new Place("a", 1)),
                 List.of(),
                 Optional.empty());
@@ -103,6 +104,6 @@ class RepositoryFormatsTest {
 
     private static JobFinding finding(Kind kind, String step, Optional<String> reason) {
         return new JobFinding(
-                "outage", kind, step, HOSTILE, List.of(new Place("my jobs/ä#1.nomad", 12)), List.of(), reason);
+                "outage", kind, step, HOSTILE, "", List.of(new Place("my jobs/ä#1.nomad", 12)), List.of(), reason);
     }
 }

@@ -3,8 +3,9 @@ package io.nonet.scenarios.trial;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.placement.Placement;
-import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.fit.FittedCluster;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * @param file its name
  * @param job its id; empty if the file cannot be read
  * @param cluster the one that it would run on; empty likewise
- * @param missing all that keeps it from running; empty if nothing is known to
+ * @param obstacles all that keeps it from running; its type is not part of the API
  * @param notes such as the services that it looks up, and other jobs must provide
  * @param suspicions the findings that a trial will probably have, the worst first
  */
@@ -40,13 +41,13 @@ public record DryRun(
         String file,
         Optional<String> job,
         Optional<FittedCluster> cluster,
-        List<String> missing,
+        ObstacleList obstacles,
         Substitutes substitutes,
         List<String> notes,
         List<Advice> advice,
         List<Finding> suspicions) {
     public DryRun {
-        missing = List.copyOf(missing);
+
         notes = List.copyOf(notes);
         advice = List.copyOf(advice);
         suspicions = List.copyOf(suspicions);
@@ -61,7 +62,7 @@ public record DryRun(
             Substitutes substitutes,
             List<String> notes,
             List<Advice> advice) {
-        this(file, job, cluster, missing, substitutes, notes, advice, List.of());
+        this(file, job, cluster, ObstacleList.ofTexts(missing), substitutes, notes, advice, List.of());
     }
 
     /**
@@ -86,17 +87,16 @@ public record DryRun(
         try {
             job = AdaptedJob.of(file, topology, one -> one.parse(machine, topology));
         } catch (JobFileException e) {
-            return refused(file.name(), file.withoutSecrets(Story.reason(e)));
+            return refused(file.name(), e.obstacle().changing(file::withoutSecrets));
         }
         JobModel model = job.model();
         FittedCluster cluster = fit.apply(List.of(job));
-        List<String> missing = new ArrayList<>(cluster.unmet());
-        missing.addAll(job.missingData());
+        List<Obstacle> missing = new ArrayList<>(cluster.obstacles().all());
+        job.missingData().forEach(lack -> missing.add(Obstacle.of(lack)));
         missing.addAll(FileMistakes.of(job.spec(), model, cluster.topology()));
-        job.invalidity(machine, cluster.topology())
-                .ifPresent(reason -> missing.add("Nomad calls the job invalid: " + reason));
+        job.invalidity(machine, cluster.topology()).ifPresent(errors -> missing.add(Obstacle.ofInvalidJob(errors)));
         if (model.groups().stream().allMatch(group -> group.count() == 0)) {
-            missing.add("Nomad would start no allocation; set a count above 0");
+            missing.add(Obstacle.of("Nomad would start no allocation; set a count above 0"));
         }
         UnaryOperator<List<String>> hidden =
                 texts -> texts.stream().map(file::withoutSecrets).toList();
@@ -109,8 +109,10 @@ public record DryRun(
                 file.name(),
                 Optional.of(file.withoutSecrets(job.spec().id())),
                 Optional.of(new FittedCluster(
-                        cluster.topology(), hidden.apply(cluster.assumed()), hidden.apply(cluster.unmet()))),
-                hidden.apply(missing),
+                        cluster.topology(),
+                        hidden.apply(cluster.assumed()),
+                        cluster.obstacles().changing(file::withoutSecrets))),
+                new ObstacleList(missing).changing(file::withoutSecrets),
                 substitutes,
                 hidden.apply(Stream.concat(
                                 DryRunNotes.of(job, substitutes).stream(),
@@ -123,11 +125,28 @@ public record DryRun(
 
     /** That of a file that cannot be read. */
     public static DryRun refused(String file, String reason) {
+        return refused(file, Obstacle.of(reason));
+    }
+
+    /** The same for a value, whose type is not part of the API. */
+    public static DryRun refused(String file, Obstacle reason) {
         return new DryRun(
-                file, Optional.empty(), Optional.empty(), List.of(reason), Substitutes.NONE, List.of(), List.of());
+                file,
+                Optional.empty(),
+                Optional.empty(),
+                new ObstacleList(List.of(reason)),
+                Substitutes.NONE,
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    /** All that keeps it from running; empty if nothing is known to. */
+    public List<String> missing() {
+        return obstacles.texts();
     }
 
     public boolean canRun() {
-        return missing.isEmpty();
+        return obstacles.all().isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package io.nonet.jobs.internal.mistakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.template.TemplateData;
@@ -27,7 +28,7 @@ final class ClientNames {
     private static final List<String> SCHEMES = words("https http git hg s3 gcs");
 
     private final JsonNode job;
-    private final List<String> found = new ArrayList<>();
+    private final List<Obstacle> found = new ArrayList<>();
 
     private ClientNames(JsonNode job) {
         this.job = job;
@@ -38,14 +39,14 @@ final class ClientNames {
     }
 
     /** Nomad places a task only on a client that has all its signals. */
-    static List<String> signalsIn(GroupBlock group, JsonNode job) {
+    static List<Obstacle> signalsIn(GroupBlock group, JsonNode job) {
         ClientNames names = new ClientNames(job);
         tasks(group).forEach((name, block) -> names.checkSignals(block, name));
         return names.found;
     }
 
     /** Those that stand-ins would hide. */
-    static List<String> othersIn(GroupBlock group, JsonNode job) {
+    static List<Obstacle> othersIn(GroupBlock group, JsonNode job) {
         ClientNames names = new ClientNames(job);
         tasks(group).forEach((name, block) -> names.checkTask(block, name));
         group.networks()
@@ -98,7 +99,7 @@ final class ClientNames {
             if (!image.matches("(?s).*[${\\[<%].*")
                     && (image.contains(" ")
                             || image.replaceFirst("^[^/]*[.:][^/]*/", "").matches("(?s)[^:@]*[A-Z][a-z][^/]*"))) {
-                found.add(block.locate(
+                found.add(block.obstacle(
                         name + " has an image whose name has a space or a capital letter, which Docker refuses"));
             }
             check(block, name, "network_mode", config.path("network_mode").asText(), NETWORKS);
@@ -124,7 +125,7 @@ final class ClientNames {
     }
 
     private void unknown(Origin block, String owner, String what, String name, List<String> known) {
-        found.add(block.locate(owner + " has the " + what + " \"" + VisibleText.of(name) + "\", which no client knows"
+        found.add(block.obstacle(owner + " has the " + what + " \"" + VisibleText.of(name) + "\", which no client knows"
                 + Typos.suggestion(name, known)));
     }
 }

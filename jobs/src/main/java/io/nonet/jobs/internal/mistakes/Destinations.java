@@ -2,6 +2,7 @@ package io.nonet.jobs.internal.mistakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.model.Mounts;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.template.TemplateData;
@@ -18,7 +19,7 @@ final class Destinations {
 
     private final TaskBlock task;
     private final JsonNode json;
-    private final List<String> found = new ArrayList<>();
+    private final List<Obstacle> found = new ArrayList<>();
 
     private record Written(Origin block, String what, String path, boolean isFile) {}
 
@@ -27,7 +28,7 @@ final class Destinations {
         this.json = job.at(task.origin().pointer());
     }
 
-    static List<String> mistakesIn(TaskBlock task, JsonNode job) {
+    static List<Obstacle> mistakesIn(TaskBlock task, JsonNode job) {
         Destinations all = new Destinations(task, job);
         all.checkFiles();
         if (task.driver().equals("docker")) {
@@ -51,7 +52,7 @@ final class Destinations {
                             || all.stream()
                                     .anyMatch(other -> inTask(other.path()).startsWith(path + "/")))) {
                 found.add(file.block()
-                        .locate(file.what() + " of task " + task.name() + " is one file, and its destination "
+                        .obstacle(file.what() + " of task " + task.name() + " is one file, and its destination "
                                 + VisibleText.of(file.path()) + " is a folder; add the name of the file"));
             }
         }
@@ -88,7 +89,7 @@ final class Destinations {
 
     private void requireAbsolute(Origin block, String what, String path) {
         if (!path.matches("(?s)|([/\\\\$]|[a-zA-Z]:|" + TemplateData.PLACEHOLDER + ").*")) {
-            found.add(block.locate("task " + task.name() + " has " + VisibleText.of(path) + " as " + what
+            found.add(block.obstacle("task " + task.name() + " has " + VisibleText.of(path) + " as " + what
                     + ", but Docker needs an absolute path"));
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds what keeps a job from ever starting, although Nomad accepts it. Each text begins with its line. */
+/** Finds what keeps a job from ever starting, although Nomad accepts it. */
 public final class FileMistakes {
     private final JsonNode json;
     private final JobModel job;
@@ -35,7 +36,7 @@ public final class FileMistakes {
     }
 
     /** All of a job on a cluster of this topology. */
-    public static List<String> of(JobSpec spec, JobModel job, Topology topology) {
+    public static List<Obstacle> of(JobSpec spec, JobModel job, Topology topology) {
         boolean areKnown = topology.allVersions().stream()
                 .allMatch(versions -> new VersionRange(">= " + versions.nomad().replaceFirst("[-+].*", ""))
                         .contains(VersionFacts.newestRead(Agent.NOMAD)));
@@ -53,27 +54,27 @@ public final class FileMistakes {
                 .toList();
     }
 
-    List<String> all() {
-        List<String> found = new ArrayList<>(inDrivers());
+    List<Obstacle> all() {
+        List<Obstacle> found = new ArrayList<>(inDrivers());
         for (GroupBlock group : job.groups()) {
             found.addAll(new PortLabels(group).inServices());
             group.tasks().stream()
                     .filter(task -> task.settings().get().hasEmptyImage())
                     .forEach(task -> found.add(task.origin()
-                            .locate("task " + task.name() + " has an empty image, or one with an empty part")));
+                            .obstacle("task " + task.name() + " has an empty image, or one with an empty part")));
             found.addAll(ClientNames.signalsIn(group, json));
             for (TemplateBlock template : group.templates()) {
                 inText(template.content().get())
                         .ifPresent(mistake -> found.add(template.origin()
-                                .locate("the template for " + template.destination() + " " + mistake)));
+                                .obstacle("the template for " + template.destination() + " " + mistake)));
             }
         }
         return found;
     }
 
     /** Those in the drivers of tasks, in their settings and in their files, which stand-ins replace. */
-    public List<String> inDrivers() {
-        List<String> found = new ArrayList<>();
+    public List<Obstacle> inDrivers() {
+        List<Obstacle> found = new ArrayList<>();
         for (GroupBlock group : job.groups()) {
             PortLabels ports = new PortLabels(group);
             found.addAll(ClientNames.othersIn(group, json));
@@ -83,7 +84,7 @@ public final class FileMistakes {
                 if (Typos.meant(task.driver(), DriverOptions.DRIVERS).isPresent()
                         || !task.driver().matches("[\\w.-]*")) {
                     found.add(task.origin()
-                            .locate(driver + "does not exist"
+                            .obstacle(driver + "does not exist"
                                     + Typos.suggestion(task.driver(), DriverOptions.DRIVERS)));
                 }
                 Origin block = task.settings().get().origin();
@@ -91,14 +92,14 @@ public final class FileMistakes {
                 Stream.concat(
                                 DriverOptions.of(task.driver()).mistakesIn(config, knowsAllNames).stream(),
                                 ports.in(task).stream())
-                        .forEach(mistake -> found.add(block.locate(driver + mistake)));
+                        .forEach(mistake -> found.add(block.obstacle(driver + mistake)));
             }
         }
         job.proxies().stream().filter(ProxyBlock::runsInDocker).forEach(proxy -> proxy.ownProgram()
                 .ifPresent(task -> DriverOptions.of("docker")
                         .mistakesInPart(json.at(task.pointer()).path("Config"), knowsAllNames)
                         .forEach(mistake ->
-                                found.add(task.locate("the driver of task " + proxy.taskName() + " " + mistake)))));
+                                found.add(task.obstacle("the driver of task " + proxy.taskName() + " " + mistake)))));
         return found;
     }
 

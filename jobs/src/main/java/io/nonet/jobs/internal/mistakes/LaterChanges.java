@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
@@ -87,11 +88,11 @@ public final class LaterChanges {
 
     /** For "Not checked". */
     public List<String> caveats(Predicate<VersionFact> mayHold) {
-        return words(mayHold, " on Nomad ");
+        return words(mayHold, " on Nomad ").stream().map(Obstacle::text).toList();
     }
 
     /** Those with which no client of this topology starts the job, although Nomad accepts it. */
-    List<String> mistakesOn(Topology topology) {
+    List<Obstacle> mistakesOn(Topology topology) {
         boolean isConfigured = topology.like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
         return words(
@@ -101,12 +102,12 @@ public final class LaterChanges {
                 " fails on Nomad ");
     }
 
-    private List<String> words(Predicate<VersionFact> which, String link) {
+    private List<Obstacle> words(Predicate<VersionFact> which, String link) {
         return found.entrySet().stream()
                 .filter(one -> which.test(one.getKey()))
                 .map(one -> one.getValue()
                         .block()
-                        .locate(one.getValue().what() + link + one.getKey().versions() + ", which "
+                        .obstacle(one.getValue().what() + link + one.getKey().versions() + ", which "
                                 + one.getKey().behaviour()))
                 .toList();
     }

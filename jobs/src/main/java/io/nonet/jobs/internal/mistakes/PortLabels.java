@@ -1,6 +1,7 @@
 package io.nonet.jobs.internal.mistakes;
 
 import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.template.TemplateData;
@@ -22,16 +23,16 @@ final class PortLabels {
     }
 
     /** Those in the group's own services, and in their checks. */
-    List<String> inServices() {
-        List<String> found = new ArrayList<>();
+    List<Obstacle> inServices() {
+        List<Obstacle> found = new ArrayList<>();
         for (ServiceBlock service : group.services()) {
             if (lacks(service.port())) {
-                found.add(service.origin().locate("service " + service.name() + " has " + words(service.port())));
+                found.add(service.origin().obstacle("service " + service.name() + " has " + words(service.port())));
             }
             service.checks().stream()
                     .filter(check -> !check.type().equals("script") && lacks(check.port()))
                     .forEach(check -> found.add(check.origin()
-                            .locate("a check of service " + service.name() + " has " + words(check.port()))));
+                            .obstacle("a check of service " + service.name() + " has " + words(check.port()))));
         }
         return found;
     }

@@ -8,6 +8,8 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.edit.LeftOutValues;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -49,7 +51,7 @@ public final class References {
 
     private static final String TEMPLATE = "Templates.EmbeddedTmpl";
 
-    private final Set<String> mistakes = new LinkedHashSet<>();
+    private final List<Obstacle> mistakes = new ArrayList<>();
     private final Set<String> caveats = new LinkedHashSet<>();
     private final Map<String, Boolean> portVariables = new TreeMap<>();
     private final List<Text> texts = new ArrayList<>();
@@ -78,8 +80,8 @@ public final class References {
     }
 
     /** What makes the job wrong. Each begins with its line. */
-    public List<String> mistakes() {
-        return List.copyOf(mistakes);
+    public List<Obstacle> mistakes() {
+        return new ObstacleList(mistakes).all();
     }
 
     /** What may do no harm, such as a variable without a value that only the application reads. */
@@ -299,6 +301,6 @@ public final class References {
     }
 
     private void wrong(Text text, String what) {
-        mistakes.add(text.origin.locate(VisibleText.of(owner(text) + " " + what)));
+        mistakes.add(text.origin.obstacle(VisibleText.of(owner(text) + " " + what)));
     }
 }

@@ -24,13 +24,13 @@ public record Privileges(boolean privileged, List<String> capabilities) {
     }
 
     /** Why each task of a job that asks for some does not run without the user's consent. */
-    public static List<String> askedBy(JobModel job) {
+    public static List<Obstacle> askedBy(JobModel job) {
         return job.tasks().stream()
                 .filter(task -> !task.settings().get().privileges().areNone())
                 .map(task -> task.settings()
                         .get()
                         .origin()
-                        .locate("task " + task.name() + " "
+                        .obstacle("task " + task.name() + " "
                                 + task.settings().get().privileges().lackConsent()))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.refusals;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.VisibleText;
 
@@ -10,7 +11,7 @@ import io.nonet.observe.VisibleText;
  */
 record Objection(Origin block, String words) {
     /** @param who such as {@code your clients} */
-    String by(String who) {
-        return block.locate(who + " would refuse this: " + VisibleText.of(words));
+    Obstacle by(String who) {
+        return block.obstacle(who + " would refuse this: " + VisibleText.of(words));
     }
 }

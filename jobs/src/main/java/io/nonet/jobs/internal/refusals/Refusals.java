@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
@@ -44,9 +46,9 @@ public final class Refusals {
         this.addedVolumes = addedVolumes;
     }
 
-    /** Each begins with its line, and names the agents' setting. */
-    public List<String> all() {
-        List<String> found = new ArrayList<>();
+    /** Each names the agents' setting. */
+    public List<Obstacle> all() {
+        List<Obstacle> found = new ArrayList<>();
         ofServers().forEach(objection -> found.add(objection.by("your servers")));
         for (GroupBlock group : job.groups()) {
             if (group.count() > 0) {
@@ -54,7 +56,7 @@ public final class Refusals {
                 found.addAll(ofClients(group));
             }
         }
-        return found.stream().distinct().toList();
+        return new ObstacleList(found).all();
     }
 
     /** The clients on which Nomad may place a group, as far as their files tell. */
@@ -131,7 +133,7 @@ public final class Refusals {
     }
 
     /** Those of the clients that suit a group best. The scheduler knows nothing of the rules for tasks, so one client's objection counts. */
-    private List<String> ofClients(GroupBlock group) {
+    private List<Obstacle> ofClients(GroupBlock group) {
         TreeMap<Integer, List<NodeSpec>> byObjections = topology.nomadClients().stream()
                 .collect(Collectors.groupingBy(
                         client -> ofPlacement(client, group).size(), TreeMap::new, Collectors.toList()));
@@ -142,7 +144,7 @@ public final class Refusals {
             own.forEach(objection -> clients.computeIfAbsent(objection, any -> new LinkedHashSet<>())
                     .add(client.name()));
         }
-        List<String> found = new ArrayList<>();
+        List<Obstacle> found = new ArrayList<>();
         clients.forEach((objection, names) -> found.add(objection.by(
                 names.size() == topology.nomadClients().size()
                         ? CLIENTS

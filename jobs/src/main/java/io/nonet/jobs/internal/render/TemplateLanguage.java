@@ -43,16 +43,4 @@ public enum TemplateLanguage {
                 .filter(language -> texts.stream().anyMatch(language::isIn))
                 .findFirst();
     }
-
-    /** How the refusal of such a file begins. */
-    public String refusal(String file) {
-        return file + ": this is " + words + ", not a job file.";
-    }
-
-    /** The inverse of {@link #refusal}, since a dry run keeps only the text of its reasons. */
-    public static Optional<TemplateLanguage> ofRefusal(String file, String reason) {
-        return Stream.of(values())
-                .filter(language -> reason.contains(language.refusal(file)))
-                .findFirst();
-    }
 }

@@ -1,14 +1,10 @@
 package io.nonet.jobs.internal.standin;
 
 import io.nonet.jobs.internal.model.TaskBlock;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The words for some of what Nonet makes up. Released types keep that only as texts, so whoever asks for it needs the same words. */
 public final class MadeUp {
     public static final String HCL1 = "the old parser for HCL 1, which Nomad 1.9 has dropped";
-
-    private static final Pattern VERSION_CHOICE = Pattern.compile("versions: \\{nomad: ([\\d.]+)}");
 
     private MadeUp() {}
 
@@ -16,15 +12,6 @@ public final class MadeUp {
     public static String versionChoice(String nomad) {
         return "Choose your version with --nomad " + nomad + ", or with the line versions: {nomad: " + nomad
                 + "} in nonet.yaml";
-    }
-
-    /** The version of such words in a text. */
-    public static Optional<String> neededVersion(String text) {
-        return VERSION_CHOICE
-                .matcher(text)
-                .results()
-                .map(found -> found.group(1))
-                .findFirst();
     }
 
     public static String variable(String name) {

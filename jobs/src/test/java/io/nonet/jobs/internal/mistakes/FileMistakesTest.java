@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.topology.Agent;
@@ -166,7 +167,8 @@ class FileMistakesTest {
 
     private static List<String> mistakes(String group, boolean knowsAllNames) {
         JobSpec job = TestingJob.job("{'Name':'g'," + group + "}");
-        return new FileMistakes(job, JobModel.of(job), knowsAllNames).all();
+        return new FileMistakes(job, JobModel.of(job), knowsAllNames)
+                .all().stream().map(Obstacle::text).toList();
     }
 
     private static void assertNames(@Nullable String word, List<String> mistakes) {

@@ -1,9 +1,10 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
@@ -77,10 +78,11 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
         }
         FittedCluster fitted = fitOrComplete(base, running);
         if (!fitted.unmet().isEmpty()) {
-            String refusal = running.size() == 1
-                    ? Story.reason(running.get(0).refusal(fitted.unmet()))
-                    : "The jobs cannot run:\n  - " + String.join("\n  - ", fitted.unmet());
-            throw new JobFileException(Parser.withoutSecrets(jobs, refusal));
+            Obstacle refusal = running.size() == 1
+                    ? running.get(0).refusal(fitted.obstacles()).obstacle()
+                    : Obstacle.listing(
+                            "The jobs cannot run:", fitted.obstacles().all());
+            throw new JobFileException(refusal.changing(text -> Parser.withoutSecrets(jobs, text)));
         }
         return new FittedCluster(
                 fitted.topology(),
@@ -98,9 +100,10 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     public FittedCluster running(Topology topology, ParsedJobs parsed) {
         if (topology.like().isPresent() && !settings.isOn(ALLOW_PRIVILEGED)) {
             for (AdaptedJob job : parsed.ofAllVersions()) {
-                List<String> asked = Privileges.askedBy(job.model());
+                List<Obstacle> asked = Privileges.askedBy(job.model());
                 if (!asked.isEmpty()) {
-                    throw new JobFileException(job.file().withoutSecrets(Story.reason(job.refusal(asked))));
+                    throw new JobFileException(
+                            job.refusal(new ObstacleList(asked)).obstacle().changing(job.file()::withoutSecrets));
                 }
             }
         }
@@ -116,8 +119,9 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
                 fitOrComplete(base, ParsedJobs.running(parsed.jobs(), false)).topology();
         FittedCluster ofOld = fitOrComplete(base, ParsedJobs.running(parsed.old(), false));
         if (!ofOld.unmet().isEmpty()) {
-            throw OldVersions.unusable(
-                    Parser.withoutSecrets(parsed.old(), "It cannot run:\n  - " + String.join("\n  - ", ofOld.unmet())));
+            throw OldVersions.unusable(Parser.withoutSecrets(
+                    parsed.old(),
+                    Obstacle.listing("It cannot run:", ofOld.obstacles().all()).text()));
         }
         return ofOld.topology().equals(ofNew) ? parsed.jobs() : parsed.ofAllVersions();
     }

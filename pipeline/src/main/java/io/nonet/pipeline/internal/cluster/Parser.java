@@ -2,7 +2,6 @@ package io.nonet.pipeline.internal.cluster;
 
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.LoneMachine;
-import io.nonet.junit.Story;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.scenarios.fit.ClusterFit;
 import io.nonet.scenarios.trial.DryRun;
@@ -51,7 +50,7 @@ public final class Parser implements AutoCloseable {
         try {
             Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> job.requireValid(lone.machine(), topology));
         } catch (JobFileException e) {
-            throw new JobFileException(withoutSecrets(jobs, Story.reason(e)));
+            throw new JobFileException(e.obstacle().changing(text -> withoutSecrets(jobs, text)));
         }
         return jobs;
     }
@@ -61,7 +60,7 @@ public final class Parser implements AutoCloseable {
         try {
             return AdaptedJob.of(file, base, one -> one.parse(lone.machine(), base));
         } catch (JobFileException e) {
-            throw new JobFileException(file.withoutSecrets(Story.reason(e)));
+            throw new JobFileException(e.obstacle().changing(file::withoutSecrets));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.nonet.pipeline.internal.findings;
 
 import io.nonet.jobs.internal.edit.AdviceLines;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.outline.NamedLines;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -74,13 +75,18 @@ record FindingPlaces(
     }
 
     /**
-     * For a message of Nomad, or of a task.
+     * For what keeps a job from running, which may quote Nomad or a task.
      *
      * @param file its name in messages; empty if it is not known
      * @param isNew whether a change may be its cause
      */
-    List<Place> ofMessage(String file, String message, boolean isNew) {
-        return find(file, message, List.of(), Origin.linesIn(message), isNew);
+    List<Place> ofObstacle(String file, Obstacle obstacle, boolean isNew) {
+        return find(
+                file,
+                obstacle.text(),
+                List.of(),
+                obstacle.blocks().stream().map(Origin::line).toList(),
+                isNew);
     }
 
     /** For the result of a disturbance. */

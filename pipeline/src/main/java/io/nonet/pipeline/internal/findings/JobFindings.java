@@ -1,5 +1,7 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
@@ -10,7 +12,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.repository.Accepted;
-import io.nonet.pipeline.internal.repository.FindingText;
+import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
@@ -49,32 +51,33 @@ record JobFindings(
     /**
      * Adds what a change to the job has brought.
      *
+     * @param runs the dry runs that the report is of, if any
      * @param mustCheck whether it is a finding that the job has not got past its first step
      */
-    JobReport withChange(JobReport report, List<String> regressions, BooleanSupplier mustCheck) {
+    JobReport withChange(JobReport report, List<String> regressions, List<DryRun> runs, BooleanSupplier mustCheck) {
         JobReport all = report;
         for (String text : regressions) {
-            all = all.with(first(FindingType.REGRESSION, "", text));
+            all = all.with(first(FindingType.REGRESSION, text));
         }
         Optional<String> why = report.whyNotTried().or(() -> report.findings(firstStep).stream()
                 .findFirst()
                 .map(one -> "It ended at the accepted finding " + one.id() + ", which hides whatever else is wrong: "
-                        + FindingText.partOf(one.text())));
+                        + one.excerpt()));
         if (why.isEmpty() || all.findings().stream().anyMatch(JobFinding::isOpen) || !mustCheck.getAsBoolean()) {
             return all;
         }
         return all.with(first(
                 FindingType.CHANGE_NOT_CHECKED,
-                "",
-                "The job has changed, and was not checked. " + why.get() + "\nWhat to do: " + remedy(report)));
+                "The job has changed, and was not checked. " + why.get() + "\nWhat to do: " + remedy(report, runs)));
     }
 
-    private static String remedy(JobReport unchecked) {
+    private static String remedy(JobReport unchecked, List<DryRun> runs) {
         if (unchecked.whyNotTried().isPresent()) {
             return "Add --render, or exclude the file, with a reason.";
         }
-        return unchecked.findings().stream()
-                .flatMap(one -> MadeUp.neededVersion(one.text()).stream())
+        return runs.stream()
+                .flatMap(run -> run.obstacles().all().stream())
+                .flatMap(obstacle -> obstacle.neededNomad().stream())
                 .findFirst()
                 .map(version -> "It needs another Nomad. " + MadeUp.versionChoice(version) + ".")
                 .orElse("Fix what was accepted, or exclude the file, with a reason.");
@@ -98,8 +101,14 @@ record JobFindings(
         if (refusal.type != FindingType.CANNOT_RUN) {
             return refused(refusal.type, Story.reason(refusal));
         }
-        JobFinding finding =
-                finding(refusal.type, firstStep, Story.reason(refusal), List.of(), isNew -> List.of(places.ofEntry()));
+        Obstacle reason = Obstacle.of(Story.reason(refusal));
+        JobFinding finding = finding(
+                refusal.type,
+                firstStep,
+                reason.text(),
+                Reasons.excerpt(reason),
+                List.of(),
+                isNew -> List.of(places.ofEntry()));
         return withoutRun("cannot run", List.of(finding), List.of());
     }
 
@@ -111,13 +120,13 @@ record JobFindings(
                     case RENDER_FAILED -> "not rendered";
                     default -> "cannot run";
                 };
-        return withoutRun(result, List.of(first(type, "", reason)), List.of());
+        return withoutRun(result, List.of(first(type, reason)), List.of());
     }
 
     JobReport of(List<DryRun> runs) {
         List<JobFinding> findings = runs.stream()
-                .flatMap(run -> run.missing().stream()
-                        .flatMap(lack -> FindingText.errors(lack, accepted).stream())
+                .flatMap(run -> run.obstacles().all().stream()
+                        .flatMap(lack -> Reasons.of(lack, accepted).stream())
                         .map(lack -> first(FindingType.CANNOT_RUN, run.file(), lack)))
                 .toList();
         boolean hasStandIns = runs.stream().anyMatch(run -> run.substitutes().standIns());
@@ -175,7 +184,7 @@ record JobFindings(
                             .result(List.of(), List.of())
                             .otherFindings()
                     : result.otherFindings();
-            others.forEach(one -> findings.add(first(typeOf(one), "", one.text())));
+            others.forEach(one -> findings.add(first(one)));
         }
         Set<String> steps = new LinkedHashSet<>();
         if (result.disturbances().isEmpty() || findings.stream().anyMatch(one -> !one.isOfDisturbance())) {
@@ -236,7 +245,7 @@ record JobFindings(
     private List<JobFinding> failures(JobTried tried) {
         Map<List<String>, List<Finding>> byType = ofKind(Finding.FAILURE, tried)
                 .collect(Collectors.groupingBy(
-                        one -> List.of(one.id(), FindingText.subjectOf(one.text())),
+                        one -> List.of(one.id(), Accepted.subjectOf(one.text())),
                         LinkedHashMap::new,
                         Collectors.toList()));
         if (byType.isEmpty()) {
@@ -257,9 +266,28 @@ record JobFindings(
         return tried.findings().stream().filter(one -> one.kind().equals(kind));
     }
 
+    private JobFinding first(FindingType type, String text) {
+        return first(type, "", Obstacle.of(text));
+    }
+
+    private JobFinding first(Finding finding) {
+        List<Origin> blocks = finding.location().map(at -> new Origin("", at.file(), at.line())).stream()
+                .toList();
+        return first(
+                typeOf(finding),
+                finding.location().map(JobTried.Location::file).orElse(""),
+                Obstacle.of(finding.text()).about(blocks));
+    }
+
     /** @param file its name; empty if it is not known */
-    private JobFinding first(FindingType type, String file, String text) {
-        return finding(type, firstStep, text, List.of(), isNew -> places.ofMessage(file, text, isNew));
+    private JobFinding first(FindingType type, String file, Obstacle reason) {
+        return finding(
+                type,
+                firstStep,
+                reason.text(),
+                Reasons.excerpt(reason),
+                List.of(),
+                isNew -> places.ofObstacle(file, reason, isNew));
     }
 
     /** @param parts what the judge has found for it */
@@ -269,13 +297,19 @@ record JobFindings(
                 type,
                 tried.disturbance(),
                 text,
+                type.gravity().isFailure() ? Accepted.subjectOf(text) : "",
                 tried.advice(),
                 isNew -> places.ofRound(file, parts, tried.advice(), isNew));
     }
 
     /** @param where gets whether a change may be its cause */
     private JobFinding finding(
-            FindingType type, String step, String text, List<Advice> advice, Function<Boolean, List<Place>> where) {
+            FindingType type,
+            String step,
+            String text,
+            String excerpt,
+            List<Advice> advice,
+            Function<Boolean, List<Place>> where) {
         Optional<String> reason = accepted.stream()
                 .filter(one -> one.covers(type.id(), step, text))
                 .map(Accepted::reason)
@@ -286,6 +320,7 @@ record JobFindings(
                 isFailure ? Kind.FAILURE : Kind.DOUBT,
                 step,
                 text,
+                excerpt,
                 where.apply(isFailure && reason.isEmpty()),
                 advice,
                 reason);

@@ -134,9 +134,13 @@ public final class JobResults {
 
     private synchronized void add(JobEntry entry, Supplier<JobReport> report) {
         pending.put(entry.name(), () -> findings(entry, List.of())
-                .withChange(report.get(), regressions.getOrDefault(entry.name(), List.of()), () -> repository
-                        .filter(listed -> listed.mustCheck(entry))
-                        .isPresent()));
+                .withChange(
+                        report.get(),
+                        regressions.getOrDefault(entry.name(), List.of()),
+                        dryRuns.getOrDefault(entry.name(), List.of()),
+                        () -> repository
+                                .filter(listed -> listed.mustCheck(entry))
+                                .isPresent()));
         if (repository.isPresent() && !isDryRun) {
             JobReport job = requireNonNull(reports().get(entry.name()));
             lastLine = host.clock().instant();

@@ -53,6 +53,7 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
                             report.steps().get(0),
                             "The accepted finding " + id
                                     + " did not occur. Remove it, so that it fails the run if it returns.",
+                            "",
                             List.of(place.apply(accepted.line())),
                             List.of(),
                             Optional.empty()));

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.init;
 
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.observe.internal.FindingType;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,8 @@ record Examined(
         String path,
         Optional<Rendering> rendering,
         FindingType finding,
-        List<String> obstacles,
-        List<String> lacks,
+        List<Obstacle> obstacles,
+        List<Obstacle> lacks,
         List<String> notes) {
     Examined {
         obstacles = List.copyOf(obstacles);
@@ -38,7 +38,7 @@ record Examined(
     /** Of Nomad, for some of its settings. */
     Optional<String> neededVersion() {
         return Stream.concat(obstacles.stream(), lacks.stream())
-                .flatMap(text -> MadeUp.neededVersion(text).stream())
+                .flatMap(obstacle -> obstacle.neededNomad().stream())
                 .findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.init;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.Program;
 import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.settings.Key;
@@ -7,8 +8,8 @@ import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.repository.Accepted;
-import io.nonet.pipeline.internal.repository.FindingText;
 import io.nonet.pipeline.internal.repository.JobSearch;
+import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.pipeline.internal.repository.YamlText;
 import io.nonet.topology.VersionNumber;
 import io.nonet.trial.internal.round.Phrases;
@@ -146,13 +147,14 @@ public final class FirstFile {
         file.rendering().ifPresent(rendering -> lines.addAll(keys(rendering)));
         if (file.rendering().isEmpty()) {
             file.obstacles()
-                    .forEach(lack -> lines.addAll(comment("It cannot run: ", lack.replace(file.path() + ": ", ""))));
+                    .forEach(lack ->
+                            lines.addAll(comment("It cannot run: ", lack.text().replace(file.path() + ": ", ""))));
         } else if (!file.obstacles().isEmpty()) {
             lines.add("# It cannot run yet. \"nonet try --dry-run --render\" says why.");
         }
         file.lacks()
-                .forEach(lack ->
-                        lines.addAll(comment("Without stand-ins it lacks: ", lack.replace(file.path() + ": ", ""))));
+                .forEach(lack -> lines.addAll(
+                        comment("Without stand-ins it lacks: ", lack.text().replace(file.path() + ": ", ""))));
         file.notes().forEach(note -> lines.addAll(comment("Note: ", note)));
         if (!file.obstacles().isEmpty()) {
             lines.add("accept:");
@@ -172,11 +174,11 @@ public final class FirstFile {
     }
 
     /** Of a template only the first words, since the others may quote its values. */
-    private static Stream<String> acceptedTexts(Examined file, String obstacle) {
+    private static Stream<String> acceptedTexts(Examined file, Obstacle obstacle) {
         if (file.finding() == FindingType.RENDER_FAILED) {
-            return obstacle.lines().limit(1);
+            return obstacle.text().lines().limit(1);
         }
-        Stream<String> parts = FindingText.errors(obstacle).stream().map(FindingText::partOf);
+        Stream<String> parts = Reasons.of(obstacle).stream().map(Reasons::excerpt);
         return file.rendering().isEmpty()
                 ? parts
                 : parts.map(part -> part.replaceFirst("(?<=.)[\"';:=].*", "").strip());

@@ -3,10 +3,10 @@ package io.nonet.pipeline.internal.init;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.junit.Story;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Examines the job files of a repository, and renders those that are templates. */
 public final class Survey {
@@ -125,7 +126,7 @@ public final class Survey {
         }
         Examined plain = plain(path);
         return plain.obstacles().stream()
-                .flatMap(reason -> TemplateLanguage.ofRefusal(plain.path(), reason).stream())
+                .flatMap(obstacle -> obstacle.template().stream())
                 .findFirst()
                 .flatMap(language -> templates.rendering(language, List.of(path)))
                 .map(rendering -> Examined.unrendered(plain.path(), rendering))
@@ -140,10 +141,8 @@ public final class Survey {
                     name(path),
                     Optional.empty(),
                     FindingType.CANNOT_RUN,
-                    run.missing(),
-                    asItIs.apply(file).missing().stream()
-                            .filter(lack -> !run.missing().contains(lack))
-                            .toList(),
+                    run.obstacles().all(),
+                    lacks(file, run).toList(),
                     run.notes().stream()
                             .filter(note -> note.startsWith(DryRunNotes.LOOKUP))
                             .toList());
@@ -152,10 +151,16 @@ public final class Survey {
                     name(path),
                     Optional.empty(),
                     FindingType.CANNOT_RUN,
-                    List.of(Story.reason(e)),
+                    List.of(Obstacle.of(Story.reason(e))),
                     List.of(),
                     List.of());
         }
+    }
+
+    /** What a file needs without stand-ins, besides what its dry run with them has found. */
+    private Stream<Obstacle> lacks(JobFile file, DryRun run) {
+        return asItIs.apply(file).obstacles().all().stream()
+                .filter(lack -> !run.missing().contains(lack.text()));
     }
 
     private Examined rendered(String name, Rendering rendering) {
@@ -165,22 +170,26 @@ public final class Survey {
         Map<String, String> environment = new HashMap<>(host.environment());
         environment.keySet().removeIf(PASSED_ON.asMatchPredicate().negate());
         try {
-            DryRun run = withStandIns.apply(Render.run(command, host.folder(), name, environment));
+            JobFile file = Render.run(command, host.folder(), name, environment);
+            DryRun run = withStandIns.apply(file);
             return new Examined(
                     name,
                     Optional.of(rendering),
                     FindingType.CANNOT_RUN,
-                    run.missing(),
-                    run.substitutes().notChecked().stream()
-                            .filter(gap -> MadeUp.neededVersion(gap).isPresent())
-                            .toList(),
+                    run.obstacles().all(),
+                    // Other lacks may quote its values.
+                    run.job().isEmpty()
+                            ? List.of()
+                            : lacks(file, run)
+                                    .filter(lack -> lack.neededNomad().isPresent())
+                                    .toList(),
                     List.of());
         } catch (Render.FailedException e) {
             return new Examined(
                     name,
                     Optional.of(rendering),
                     FindingType.RENDER_FAILED,
-                    List.of(Story.reason(e)),
+                    List.of(Obstacle.of(Story.reason(e))),
                     List.of(),
                     List.of());
         }

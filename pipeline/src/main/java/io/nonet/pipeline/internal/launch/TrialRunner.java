@@ -4,6 +4,7 @@ import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.jobs.internal.image.TaskImages;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
@@ -24,6 +25,7 @@ import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.Ending;
@@ -258,11 +260,14 @@ public final class TrialRunner {
 
     /** The outcome of a trial that has ended with an exception, and has no results. */
     public static TrialOutcome failed(TrialRequest request, RuntimeException failure) {
+        if (failure instanceof JobFileException refusal) {
+            return TrialOutcome.refused(request, refusal.obstacle().changing(request::withoutSecrets));
+        }
         ErrorKind kind = ErrorKind.of(failure);
         String reason =
                 request.withoutSecrets(kind == ErrorKind.BUG ? "Internal error: " + failure : Story.reason(failure));
         return kind == ErrorKind.WRONG_INPUT
-                ? TrialOutcome.refused(request, reason)
+                ? TrialOutcome.refused(request, Obstacle.of(reason))
                 : TrialOutcome.without(request, end(kind), ending(kind, reason));
     }
 

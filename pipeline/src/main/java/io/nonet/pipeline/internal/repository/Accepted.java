@@ -18,6 +18,8 @@ public record Accepted(List<String> findings, List<String> against, String text,
     public static final List<String> DISTURBANCES =
             Stream.of(Disturbance.values()).map(Disturbance::label).toList();
 
+    private static final Pattern SUBJECT = Pattern.compile("(?i)\\b(?:service|group|task) [\\w.-]*\\w");
+
     public Accepted {
         findings = List.copyOf(findings);
         against = List.copyOf(against);
@@ -26,9 +28,7 @@ public record Accepted(List<String> findings, List<String> against, String text,
     /** Whether it accepts a finding with this id and text. The step is a disturbance, or another step of a job. */
     public boolean covers(String id, String step, String whole) {
         // Neither "service web-2" nor a cause that names "service web" is that subject.
-        boolean isSubject = DISTURBANCES.contains(step)
-                && !text.isEmpty()
-                && FindingText.subjectOf(text).equals(text);
+        boolean isSubject = DISTURBANCES.contains(step) && SUBJECT.matcher(text).matches();
         return findings.contains(id)
                 && coversStep(step)
                 && (isSubject
@@ -36,6 +36,15 @@ public record Accepted(List<String> findings, List<String> against, String text,
                                 .matcher(whole.lines().findFirst().orElse(""))
                                 .find()
                         : inOneLine(whole).contains(inOneLine(text)));
+    }
+
+    /** What a failure in a disturbance is about, such as {@code service web}; empty if its first line does not say. */
+    public static String subjectOf(String text) {
+        return SUBJECT.matcher(text.lines().findFirst().orElse(""))
+                .results()
+                .map(found -> found.group())
+                .findFirst()
+                .orElse("");
     }
 
     public boolean coversStep(String step) {

@@ -3,6 +3,7 @@ package io.nonet.pipeline.internal.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Settings;
@@ -13,7 +14,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.read.Repository;
-import io.nonet.pipeline.internal.repository.FindingText;
+import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
@@ -106,7 +107,6 @@ class JobFindingsTest {
             web.nomad:7,5-10: Unsupported argument                                            | 7
             Task group web: Task web validation failed: minimum MemoryMB value is 10; got 1   | 13
             port label "http" referenced by services web does not exist                       | 9
-            line 11: task web has no driver                                                   | 11
             something else                                                                    | 2
             """)
     void aMessageLeadsToTheLineThatItIsAbout(String message, int line) {
@@ -158,11 +158,25 @@ class JobFindingsTest {
     void anAcceptedErrorOfTheParserMayMoveButHidesNoOther() {
         String old =
                 "web.nomad: web.nomad:3,1-5: Unsupported argument; An argument named \"bogus\" is not expected here.";
-        String accept = "{finding: cannot-run, reason: So., text: '" + FindingText.partOf(old) + "'}";
+        String accept = "{finding: cannot-run, reason: So., text: '" + Reasons.excerpt(Obstacle.of(old)) + "'}";
         Function<String, Status> status = message -> refused(accept, message).status();
 
         assertThat(status.apply(old.replace(":3,", ":4,"))).isEqualTo(Status.ACCEPTED);
         assertThat(status.apply(old + "\n" + old.replace("bogus", "cuont"))).isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void eachReasonOfAListHasItsOwnLineAndEntryWhateverItsWords() {
+        Obstacle known = new Origin("", "web.nomad", 8).obstacle("see line 3");
+        Obstacle added = new Origin("", "web.nomad", 11).obstacle("it quotes\n  - a list");
+
+        JobReport report = refused(
+                "{finding: cannot-run, reason: So., text: see line 3}",
+                Obstacle.listing("Reworded:", List.of(known, added)));
+
+        assertThat(report.findings())
+                .extracting(one -> one.place().line(), JobFinding::excerpt, JobFinding::isOpen)
+                .containsExactly(tuple(8, "see line 3", false), tuple(11, "it quotes", true));
     }
 
     @Test
@@ -253,9 +267,13 @@ class JobFindingsTest {
     }
 
     private JobReport refused(String accept, String message) {
+        return refused(accept, Obstacle.of(message));
+    }
+
+    private JobReport refused(String accept, Obstacle obstacle) {
         Repository jobs = open(accept, Settings.NONE);
         JobResults results = new JobResults(jobs, false);
-        results.examined(jobs.jobs().get(0), List.of(DryRun.refused("web.nomad", message)));
+        results.examined(jobs.jobs().get(0), List.of(DryRun.refused("web.nomad", obstacle)));
         return results.report().jobs().get(0);
     }
 

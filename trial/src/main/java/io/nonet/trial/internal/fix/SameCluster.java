@@ -2,7 +2,6 @@ package io.nonet.trial.internal.fix;
 
 import io.nonet.client.nomad.Job;
 import io.nonet.cluster.Cluster;
-import io.nonet.junit.Story;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.RunningJob;
@@ -23,7 +22,7 @@ public record SameCluster(Cluster cluster) {
         try {
             parsed = ParsedJobs.on(cluster, request);
         } catch (JobFileException e) {
-            return TrialOutcome.refused(request, Story.reason(e));
+            return TrialOutcome.refused(request, e.obstacle());
         }
         List<RunningJob> jobs = parsed.jobs().stream()
                 .map(job -> new RunningJob(cluster, job.spec(), job.model()))
@@ -35,7 +34,7 @@ public record SameCluster(Cluster cluster) {
         } catch (JobFileException e) {
             // It may not have touched a job of the same name.
             removeChangedAfter(before, jobs);
-            return TrialOutcome.refused(request, Story.reason(e));
+            return TrialOutcome.refused(request, e.obstacle());
         }
         removeChangedAfter(0, jobs);
         return new TrialOutcome(result, End.JUDGED, request.onlyStarts(), parsed.jobs(), List.of(), Optional.empty());

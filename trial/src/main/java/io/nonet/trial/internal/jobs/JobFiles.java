@@ -43,6 +43,7 @@ final class JobFiles {
                         own.standIns(),
                         own.vault(),
                         own.mesh()));
-        return new AdaptedJob(file, job.spec(), job.substitutes(), job.unset(), job.model(), job.written());
+        return new AdaptedJob(
+                file, job.spec(), job.substitutes(), job.unset(), job.model(), job.written(), job.newerNeeds());
     }
 }

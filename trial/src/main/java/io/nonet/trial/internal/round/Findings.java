@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.round;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
@@ -26,6 +27,12 @@ public final class Findings {
     /** Empty if its line is not known. */
     public static Optional<Location> location(Origin block) {
         return block.line() == 0 ? Optional.empty() : Optional.of(new Location(block.file(), block.line()));
+    }
+
+    /** An obstacle as a finding, at its first block. */
+    public static Finding of(FindingType type, Obstacle obstacle) {
+        Finding finding = type.finding(obstacle.text());
+        return obstacle.blocks().isEmpty() ? finding : at(obstacle.blocks().get(0), finding);
     }
 
     public static boolean anyFailure(Collection<Finding> findings) {

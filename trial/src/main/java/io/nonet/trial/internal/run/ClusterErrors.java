@@ -48,7 +48,10 @@ final class ClusterErrors {
         }
         if (e instanceof JobFileException wrongInput) {
             String reason = cluster.timeline().redaction().apply(Story.reason(e));
-            throw reason.equals(Story.reason(e)) ? wrongInput : new JobFileException(reason);
+            throw reason.equals(Story.reason(e))
+                    ? wrongInput
+                    : new JobFileException(
+                            wrongInput.obstacle().changing(cluster.timeline().redaction()::apply));
         }
         if (Thread.currentThread().isInterrupted()) {
             throw new InconclusiveException("interrupted");

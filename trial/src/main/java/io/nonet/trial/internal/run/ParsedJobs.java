@@ -11,6 +11,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Findings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -72,8 +73,9 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
     public Optional<TrialResult> refusedBy(Topology topology) {
         List<Finding> findings = jobs.stream()
                 .flatMap(job -> job.refusals(topology).stream()
-                        .map(refusal ->
-                                FindingType.CANNOT_RUN.finding(job.file().name() + ": " + refusal)))
+                        .map(refusal -> Findings.of(
+                                FindingType.CANNOT_RUN,
+                                refusal.prefixed(job.file().name() + ": "))))
                 .toList();
         if (findings.isEmpty()) {
             return Optional.empty();

@@ -1,10 +1,13 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.round.Findings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +62,15 @@ public record TrialOutcome(
                 ending.result(List.of(), List.of()), end, request.onlyStarts(), List.of(), List.of(), Optional.empty());
     }
 
-    public static TrialOutcome refused(TrialRequest request, String reason) {
-        return without(request, End.REFUSED, new Ending(Verdict.INCONCLUSIVE, reason, FindingType.CANNOT_RUN));
+    public static TrialOutcome refused(TrialRequest request, Obstacle reason) {
+        TrialResult result = new TrialResult(
+                Verdict.INCONCLUSIVE,
+                reason.text(),
+                List.of(),
+                List.of(),
+                Substitutes.NONE,
+                List.of(Findings.of(FindingType.CANNOT_RUN, reason)));
+        return new TrialOutcome(result, End.REFUSED, request.onlyStarts(), List.of(), List.of(), Optional.empty());
     }
 
     public TrialOutcome with(TrialResult other) {
