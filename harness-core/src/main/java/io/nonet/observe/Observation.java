@@ -808,6 +808,7 @@ public sealed interface Observation {
          * @param kind {@link #FAILURE}, {@link #CAUSE} or {@link #NOTE}
          * @param duration how long it lasted, where that is known
          * @param location of the block that it is about; empty if that is not known
+         * @param subject the block that it is about; empty if that is not known, and in runs of earlier releases
          */
         public record Finding(
                 String id,
@@ -815,7 +816,18 @@ public sealed interface Observation {
                 String text,
                 @JsonProperty("durationNanos") Optional<Duration> duration,
                 Optional<Call> call,
-                Optional<Location> location) {
+                Optional<Location> location,
+                Optional<Subject> subject) {
+            public Finding(
+                    String id,
+                    String kind,
+                    String text,
+                    Optional<Duration> duration,
+                    Optional<Call> call,
+                    Optional<Location> location) {
+                this(id, kind, text, duration, call, location, Optional.empty());
+            }
+
             public Finding(String id, String kind, String text, Optional<Duration> duration, Optional<Call> call) {
                 this(id, kind, text, duration, call, Optional.empty());
             }
@@ -840,6 +852,21 @@ public sealed interface Observation {
                 requireNonNull(text, "text");
                 requireNonNull(duration, "duration");
                 requireNonNull(location, "location");
+                requireNonNull(subject, "subject");
+            }
+        }
+
+        /** A job, or one of its groups, tasks or services, with the names of the blocks around it. */
+        public record Subject(String job, Optional<String> group, Optional<String> task, Optional<String> service) {
+            public Subject {
+                requireNonNull(job, "job");
+                requireNonNull(group, "group");
+                requireNonNull(task, "task");
+                requireNonNull(service, "service");
+            }
+
+            public static Subject ofJob(String job) {
+                return new Subject(job, Optional.empty(), Optional.empty(), Optional.empty());
             }
         }
 
@@ -876,15 +903,55 @@ public sealed interface Observation {
          * @param why it helps
          * @param lines the lines to add, inside the block that they belong to
          * @param location of the block to change; empty if that is not known
+         * @param edit the change as data; empty in runs of earlier releases
          */
-        public record Advice(String stanza, String why, String lines, Optional<Location> location) {
+        public record Advice(
+                String stanza, String why, String lines, Optional<Location> location, Optional<Edit> edit) {
             public Advice {
                 requireNonNull(location, "location");
+                requireNonNull(edit, "edit");
+            }
+
+            public Advice(String stanza, String why, String lines, Optional<Location> location) {
+                this(stanza, why, lines, location, Optional.empty());
             }
 
             public Advice(String stanza, String why, String lines) {
                 this(stanza, why, lines, Optional.empty());
             }
+
+            /** The name of the group that it changes; empty if it changes the job's own blocks, or that is not known. */
+            public Optional<String> group() {
+                return edit.flatMap(Edit::group);
+            }
+        }
+
+        /**
+         * What a piece of advice does.
+         *
+         * @param kind such as {@code second-instance}; any release may add some
+         * @param group empty for a change outside the groups
+         * @param lines those of the advice without the block of that group
+         * @param targets the names of the tasks or services that get the value; an empty name stands for the group
+         * @param value its delay or limit, if that depends on what was seen. A larger one covers a smaller one
+         */
+        public record Edit(
+                String kind, Optional<String> group, String lines, List<String> targets, Optional<Long> value) {
+            public Edit {
+                requireNonNull(kind, "kind");
+                requireNonNull(group, "group");
+                requireNonNull(lines, "lines");
+                targets = List.copyOf(targets);
+                requireNonNull(value, "value");
+            }
+        }
+    }
+
+    /** {@code trial-diagnosed}: a trial has ended with these problems. Their changes replace the advice of its {@link JobTried} results. */
+    @JsonTypeName("trial-diagnosed")
+    record Diagnosed(Diagnosis diagnosis) implements Observation {
+        public Diagnosed {
+            requireNonNull(diagnosis, "diagnosis");
         }
     }
 

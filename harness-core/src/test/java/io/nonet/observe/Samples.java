@@ -106,6 +106,7 @@ final class Samples {
             new Observation.CommandStarted(List.of("kill", "leader:consul")),
             new Observation.CommandInput("peers.json", Optional.of("commands/1/peers.json")),
             new Observation.CommandEnded(0),
+            new Observation.Diagnosed(Diagnosis.NONE),
             new Observation.NodesNamed("leader:consul", List.of("consul-1")),
             new Observation.RoundRecorded("killed-task", Map.of("jobs", List.of(Map.of("file", "web.nomad")))),
             new Fault(

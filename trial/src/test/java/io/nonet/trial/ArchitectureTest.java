@@ -48,7 +48,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule verdictsNeedNoCluster = noClasses()
             .that()
-            .resideInAnyPackage("..internal.facts", "..internal.advice", "..internal.rules", "..internal.verdict")
+            .resideInAnyPackage(
+                    "..internal.facts",
+                    "..internal.advice",
+                    "..internal.rules",
+                    "..internal.verdict",
+                    "..internal.diagnosis")
             .should()
             .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                             "io.nonet.cluster..",

@@ -1,5 +1,7 @@
 package io.nonet.cli.trial;
 
+import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.internal.FindingType;
 import java.util.List;
@@ -19,11 +21,11 @@ final class NextCommand {
                     command + records + (hasDowntime ? " --recovery" : ""));
         } else if (problems.isEmpty()) {
             return List.of();
-        } else if (problems.get(0).severity() == Problem.Severity.SINGLE_DOWNTIME) {
+        } else if (problems.get(0).severity() == Severity.SINGLE_DOWNTIME) {
             return next(
                     "if it only has to come back by itself and with its data, accept the downtime",
                     command + " --recovery");
-        } else if (!problems.get(0).advice().isEmpty()) {
+        } else if (!problems.get(0).changes().isEmpty()) {
             return next("let Nonet try the changes, and print those that help as a diff", command + " --fix");
         }
         return next("see the timeline and the logs", "./nonet report --open");
@@ -31,10 +33,11 @@ final class NextCommand {
 
     /** Whether an empty or unmounted volume is the worst that is known. */
     private static boolean hasDoubtfulVolume(List<JobTried> tried, List<Problem> problems) {
-        if (problems.isEmpty() || problems.get(0).isInherent()) {
-            return !DataRisks.sentences(tried).isEmpty();
+        if (problems.isEmpty() || problems.get(0).severity().isInherent()) {
+            return tried.stream().anyMatch(FindingType.EMPTY_VOLUME::isIn);
         }
-        return problems.get(0).worst().failures().stream().allMatch(FindingType.UNUSED_VOLUME::matches);
+        return problems.get(0).severity() == Severity.DATA_AT_RISK
+                || problems.get(0).evidence().get(0).findings().stream().allMatch(FindingType.UNUSED_VOLUME::matches);
     }
 
     private static List<String> next(String purpose, String command) {

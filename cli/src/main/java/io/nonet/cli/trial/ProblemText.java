@@ -1,24 +1,20 @@
 package io.nonet.cli.trial;
 
-import io.nonet.cli.trial.Problem.Occurrence;
-import io.nonet.cli.trial.Problem.Severity;
-import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Diagnosis;
+import io.nonet.observe.Diagnosis.Evidence;
+import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.observe.internal.FindingType.Gravity;
-import io.nonet.reports.html.Survival;
-import io.nonet.trial.internal.round.Limits;
-import io.nonet.trial.internal.round.Phrases;
+import io.nonet.observe.internal.ProblemWords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells of each problem what happened, why, and what to change. No change is told twice. For one use. */
@@ -26,37 +22,33 @@ final class ProblemText {
     /** Beyond these a problem gets only its title, unless the result is verbose. */
     private static final int MOST_LINES = 26;
 
-    private static final Pattern IN_A_GROUP = Pattern.compile("(group \".*\") \\{\n((?:(?: .*)?\n)+)}");
-
-    private final List<JobTried> tried;
     private final UnaryOperator<String> shown;
     private final boolean isVerbose;
     private final Set<List<String>> told = new HashSet<>();
 
     /** @param shown the name of a job file for the user */
-    ProblemText(List<JobTried> tried, UnaryOperator<String> shown, boolean isVerbose) {
-        this.tried = tried;
+    ProblemText(UnaryOperator<String> shown, boolean isVerbose) {
+
         this.shown = shown;
         this.isVerbose = isVerbose;
     }
 
     /** With the advice for the jobs that have survived at the end. */
-    List<String> lines(List<Problem> problems) {
+    List<String> lines(Diagnosis diagnosis) {
+        List<Problem> problems = diagnosis.problems();
         List<String> lines = new ArrayList<>();
         boolean hasRoom = true;
         for (int i = 0; i < problems.size(); i++) {
             Problem problem = problems.get(i);
             List<String> details = details(problem);
-            boolean isMinor = problem.isInherent() && !problems.get(0).isInherent();
+            boolean isMinor = problem.severity().isInherent()
+                    && !problems.get(0).severity().isInherent();
             if (hasRoom) {
                 lines.add("");
             }
             hasRoom &= isVerbose || i == 0 || (!isMinor && lines.size() + details.size() <= MOST_LINES);
-            String place = problem.location()
-                    .map(at -> " (" + shown.apply(at.file()) + ":" + at.line() + ")")
-                    .orElse("");
             lines.addAll(Paragraphs.wrap(
-                    (i + 1) + ". Job " + ProblemTitle.of(problem) + place
+                    (i + 1) + ". " + ProblemWords.heading(problem, shown)
                             + (i > 0 && problem.severity() == Severity.SINGLE_DOWNTIME
                                     ? "; --recovery accepts that"
                                     : ""),
@@ -64,121 +56,84 @@ final class ProblemText {
             lines.addAll(hasRoom ? details : List.of());
         }
         if (!isVerbose) {
-            retry(problems).forEach(lines::add);
+            lines.addAll(retry(problems));
         }
-        for (JobTried one : tried) {
-            List<String> changes = isVerbose || problems.isEmpty() ? changes(one, one.advice(), 0) : List.of();
-            lines.addAll(changes.isEmpty() ? List.of() : List.of(""));
-            lines.addAll(changes);
+        if (isVerbose || problems.stream().allMatch(problem -> problem.severity() == Severity.DATA_AT_RISK)) {
+            for (Advice change : diagnosis.otherChanges()) {
+                lines.add("");
+                lines.addAll(change(
+                        change, change.location().map(Location::file).map(shown).orElse("the job file"), 0));
+            }
         }
         return lines;
     }
 
     private List<String> details(Problem problem) {
+        List<String> changes = new ArrayList<>();
+        for (Advice change : problem.changes()) {
+            if (told.add(List.of(problem.subject().job(), change.lines()))) {
+                changes.addAll(change(change, shown.apply(problem.file()), 2));
+            }
+        }
         List<String> texts = new ArrayList<>(whatHappened(problem));
-        List<String> reasons = why(problem).toList();
+        List<String> reasons = reasons(problem);
         reasons.stream().limit(1).forEach(text -> texts.add("Why: " + text));
-        List<String> changes = changes(problem.worst().result(), advice(problem), 2);
-        if (problem.needsMoreThanLines()) {
-            problem.remedy().ifPresent(remedy -> texts.add("Fix: " + remedy));
-        } else if (changes.isEmpty()) {
+        if (problem.remedy().isPresent()) {
+            texts.add("Fix: " + problem.remedy().get());
+        } else if (changes.isEmpty() && !problem.changes().isEmpty()) {
             texts.add("Fix: Make the change above.");
         }
         List<String> lines = new ArrayList<>();
         texts.forEach(text -> lines.addAll(Paragraphs.wrap(text)));
         lines.addAll(changes);
         reasons.stream().skip(1).forEach(text -> lines.addAll(Paragraphs.wrap("Also: " + text)));
+        ProblemWords.log(problem).ifPresent(log -> lines.add("  " + log));
         return lines;
     }
 
     private List<String> whatHappened(Problem problem) {
-        if (isVerbose) {
-            return problem.occurrences().stream()
-                    .flatMap(one -> one.failures().stream()
-                            .map(failure -> "In " + one.result().disturbance() + ": " + failure.text()))
-                    .toList();
+        if (!isVerbose || problem.severity() == Severity.DATA_AT_RISK) {
+            return List.of(ProblemWords.whatHappened(problem));
         }
-        if (problem.severity() == Severity.SINGLE_DOWNTIME) {
-            return List.of(problem.occurrences().stream()
-                    .map(one -> one.result().disturbance() + " " + Phrases.seconds(SingleText.downtime(one.result())))
-                    .collect(Collectors.joining(", ", "Downtime: ", "")));
-        }
-        List<String> all = problem.disturbances();
-        String more = all.size() == 1
-                ? ""
-                : all.size() == 2 ? " (also " + all.get(1) + ")" : " (and " + (all.size() - 1) + " more)";
-        String text = problem.worst().failures().get(0).text();
-        // An outage with a cause should be fixed, and not accepted.
-        return List.of("In " + all.get(0) + more + ": "
-                + (problem.causes().isEmpty() ? text : text.replace(Limits.OFFER, "")));
+        return problem.evidence().stream()
+                .flatMap(seen ->
+                        seen.findings().stream().map(finding -> "In " + seen.disturbance() + ": " + finding.text()))
+                .toList();
     }
 
-    private Stream<String> why(Problem problem) {
-        if (isVerbose) {
-            return problem.occurrences().stream()
-                    .flatMap(one -> Stream.of(problem.causes().stream(), one.causes().stream(), context(one))
-                            .flatMap(some -> some))
-                    .map(Finding::text)
-                    .distinct();
+    private List<String> reasons(Problem problem) {
+        if (!isVerbose) {
+            return ProblemWords.reasons(problem);
         }
-        if (problem.causes().isEmpty() && problem.advice().isEmpty()) {
-            return context(problem.worst())
-                    .filter(note -> !FindingType.RETRY.matches(note)
-                            && (problem.severity() != Severity.NEVER_RECOVERS || !FindingType.DOWNTIME.matches(note)))
-                    .map(Finding::text);
-        }
-        return problem.causes().stream().map(Finding::text);
+        return Stream.concat(
+                        problem.causes().stream(), problem.evidence().stream().flatMap(seen -> seen.details().stream()))
+                .map(Finding::text)
+                .distinct()
+                .toList();
     }
 
     /** That callers could retry, if nothing worse has happened to the jobs than a few failed requests. */
-    private static Stream<String> retry(List<Problem> problems) {
-        boolean wouldDo = problems.stream()
-                .allMatch(problem -> problem.causes().isEmpty()
-                        && problem.severity() == Severity.AVOIDABLE_OUTAGE
-                        && problem.occurrences().stream().allMatch(one -> FindingType.RETRY.isIn(one.result())));
-        return problems.stream()
-                .flatMap(problem -> context(problem.worst()))
-                .filter(FindingType.RETRY::matches)
-                .limit(wouldDo ? 1 : 0)
-                .flatMap(note -> Paragraphs.wrap(note.text()).stream());
+    private static List<String> retry(List<Problem> problems) {
+        boolean wouldDo = !problems.isEmpty()
+                && problems.stream()
+                        .allMatch(problem -> problem.causes().isEmpty()
+                                && problem.severity() == Severity.AVOIDABLE_OUTAGE
+                                && problem.evidence().stream()
+                                        .allMatch(seen -> retryNote(seen).isPresent()));
+        return wouldDo
+                ? Paragraphs.wrap(retryNote(problems.get(0).evidence().get(0))
+                        .orElseThrow()
+                        .text())
+                : List.of();
     }
 
-    private static Stream<Finding> context(Occurrence one) {
-        return one.result().findings().stream()
-                .filter(note ->
-                        FindingType.gravityOf(note) == Gravity.CONTEXT && one.severity() != Severity.LOSES_DATA);
+    private static Optional<Finding> retryNote(Evidence seen) {
+        return seen.details().stream().filter(FindingType.RETRY::matches).findFirst();
     }
 
-    /** Beside a second instance the timers of a single one no longer matter. */
-    private static List<Advice> advice(Problem problem) {
-        List<Advice> all = problem.advice();
-        boolean getsASecond = problem.isInherent()
-                && all.stream().anyMatch(one -> one.stanza().equals("count"));
-        return all.stream()
-                .filter(one -> !getsASecond || Set.of("count", "update").contains(one.stanza()))
-                .toList();
-    }
-
-    private List<String> changes(JobTried result, List<Advice> advice, int indent) {
-        return advice.stream()
-                .filter(change -> told.add(List.of(Survival.job(result), change.lines())))
-                .flatMap(change -> change(result, change, indent))
-                .toList();
-    }
-
-    /** The group around its lines goes into the heading. */
-    private Stream<String> change(JobTried result, Advice change, int indent) {
-        StringBuilder place =
-                new StringBuilder(result.details().map(Details::file).map(shown).orElse("the job file"));
-        change.location().ifPresent(at -> place.append(":").append(at.line()));
-        String text = change.lines();
-        Matcher block = IN_A_GROUP.matcher(text);
-        if (block.matches()) {
-            place.append(", ").append(block.group(1));
-            text = block.group(2).indent(-2).stripTrailing();
-        }
-        return Stream.concat(
-                Paragraphs.wrap("Change " + change.stanza() + " in " + place + ": " + change.why(), indent).stream(),
-                text.lines().map(line -> (" ".repeat(indent + 4) + line).stripTrailing()));
+    private static List<String> change(Advice change, String file, int indent) {
+        List<String> lines = new ArrayList<>(Paragraphs.wrap(ProblemWords.heading(change, file), indent));
+        ProblemWords.lines(change).indent(indent + 4).lines().forEach(line -> lines.add(line.stripTrailing()));
+        return lines;
     }
 }

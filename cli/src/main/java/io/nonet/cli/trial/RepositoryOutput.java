@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.observe.Diagnosis;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
@@ -17,6 +19,7 @@ import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
 import io.nonet.reports.model.RepositoryReport;
+import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,19 +73,19 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         List<JobTried> tried = results.trialOf(job.name())
                 .map(trial -> trial.result().disturbances())
                 .orElse(List.of());
-        List<Problem> problems = Problems.of(tried, (result, failure) -> shown.stream()
+        Diagnosis diagnosis = Diagnoser.of(tried, List.of(), (result, failure) -> shown.stream()
                 .anyMatch(one -> one.step().equals(result.disturbance())
                         && one.id().equals(failure.id())
                         && one.text().contains(failure.text())));
+        List<Problem> problems = diagnosis.problems();
         if (!problems.isEmpty()) {
             // These places know which lines a change has touched.
             Set<Place> places = new HashSet<>();
             shown.stream()
                     .filter(one -> one.kind() == Kind.FAILURE && one.isOfDisturbance() && places.add(one.place()))
                     .forEach(one -> lines.add(heading(one)));
-            Stream.concat(DataRisks.sentences(tried).stream(), SingleText.sentences(tried).stream())
-                    .forEach(text -> lines.addAll(Paragraphs.wrap(text)));
-            lines.addAll(new ProblemText(tried, name -> shown(job, name), isVerbose).lines(problems));
+            SingleText.sentences(tried).forEach(text -> lines.addAll(Paragraphs.wrap(text)));
+            lines.addAll(new ProblemText(name -> shown(job, name), isVerbose).lines(diagnosis));
         }
         for (JobFinding finding : shown) {
             if (problems.isEmpty() || finding.kind() != Kind.FAILURE || !finding.isOfDisturbance()) {
@@ -93,10 +96,10 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                         .forEach(line -> lines.addAll(Paragraphs.wrap(line, 4)));
             }
         }
-        if (problems.stream().anyMatch(Problem::isInherent)) {
+        if (problems.stream().anyMatch(problem -> problem.severity().isInherent())) {
             lines.addAll(List.of(
                     "", "  To accept the downtime of a single instance, add under this job:", "    recovery: true"));
-            if (problems.get(0).isInherent()) {
+            if (problems.get(0).severity().isInherent()) {
                 return lines;
             }
         }

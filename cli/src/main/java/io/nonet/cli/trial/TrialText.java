@@ -2,6 +2,8 @@ package io.nonet.cli.trial;
 
 import io.nonet.cli.command.Table;
 import io.nonet.cli.command.Terminal;
+import io.nonet.observe.Diagnosis.Evidence;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -14,6 +16,7 @@ import io.nonet.reports.model.TrialSummary;
 import io.nonet.reports.model.Words;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.FileChoice;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -39,42 +42,43 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     List<String> lines() {
         TrialResult result = outcome.result();
         List<JobTried> tried = result.disturbances();
-        List<Problem> problems = Problems.of(tried);
+        boolean hasFailure =
+                result.diagnosis().problems().stream().anyMatch(problem -> problem.severity() != Severity.DATA_AT_RISK);
         // Scripts read by line.
-        List<String> lines = new ArrayList<>(
-                Table.wrap(headline(problems), Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
+        List<String> lines = new ArrayList<>(Table.wrap(
+                headline(hasFailure), Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
         ofNoDisturbance().flatMap(String::lines).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
-        Stream.concat(DataRisks.sentences(tried).stream(), SingleText.sentences(tried).stream())
-                .forEach(text -> lines.addAll(Paragraphs.wrap(text, 0)));
+        SingleText.sentences(tried).forEach(text -> lines.addAll(Paragraphs.wrap(text, 0)));
         outcome.differences().forEach(difference -> lines.addAll(Paragraphs.wrap(Words.describe(difference), 0)));
-        lines.addAll(new ProblemText(tried, shown, isVerbose).lines(problems));
-        lines.addAll(questions(tried, !isVerbose && !problems.isEmpty()));
+        lines.addAll(new ProblemText(shown, isVerbose).lines(result.diagnosis()));
+        lines.addAll(questions(tried, !isVerbose && hasFailure));
         lines.addAll(
                 isVerbose || tried.isEmpty()
                         ? allEvidence(tried)
-                        : briefEvidence(
-                                tried, problems.isEmpty(), problems.isEmpty() || lines.size() <= LAST_LINE_FOR_NOTES));
+                        : briefEvidence(tried, !hasFailure, !hasFailure || lines.size() <= LAST_LINE_FOR_NOTES));
         return lines;
     }
 
     /** The same, and then what to run next after this command. */
     List<String> lines(String command) {
         List<JobTried> tried = outcome.result().disturbances();
-        return Stream.concat(lines().stream(), NextCommand.lines(tried, Problems.of(tried), command).stream())
+        return Stream.concat(
+                        lines().stream(),
+                        NextCommand.lines(tried, outcome.diagnosis().problems(), command).stream())
                 .toList();
     }
 
-    private String headline(List<Problem> problems) {
+    private String headline(boolean hasFailure) {
         List<JobTried> tried = outcome.result().disturbances();
         String verdict = "Result: " + OutcomeWords.result(outcome)
                 + (outcome.result().substitutes().standIns() ? ", with stand-ins" : "");
-        if (tried.isEmpty()) {
+        Optional<String> worst = outcome.diagnosis()
+                .worst()
+                .map(problem -> "job " + problem.subject().job() + " " + problem.title());
+        if (worst.isPresent()) {
+            return verdict + (hasFailure ? " – " : " – but ") + worst.get() + ".";
+        } else if (tried.isEmpty()) {
             return verdict + ".";
-        } else if (!problems.isEmpty()) {
-            Optional<String> risk = problems.get(0).severity().compareTo(Problem.Severity.AVOIDABLE_OUTAGE) >= 0
-                    ? DataRisks.title(tried)
-                    : Optional.empty();
-            return verdict + " – job " + risk.orElse(ProblemTitle.of(problems.get(0))) + ".";
         }
         boolean wasDown =
                 tried.stream().anyMatch(one -> SingleText.downtime(one).toSeconds() > 0);
@@ -100,7 +104,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         }
         Map<List<?>, String> notes = new LinkedHashMap<>();
         tried.forEach(one -> notesOf(one)
-                .filter(note -> hasRoom || FindingType.OTHER_VERSION.matches(note))
+                .filter(note -> hasRoom || Findings.isAny(note, FindingType.OTHER_VERSION, FindingType.EMPTY_VOLUME))
                 .forEach(note -> notes.putIfAbsent(
                         List.of(Survival.job(one), note.id(), note.location()),
                         "Note (" + subject(one, tried) + one.disturbance() + "): " + note.text())));
@@ -167,6 +171,11 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
 
     private Stream<String> ofNoDisturbance() {
         TrialResult result = outcome.result();
+        boolean isToldAsProblem = result.diagnosis().problems().stream()
+                .anyMatch(problem -> problem.disturbances().contains(Evidence.START));
+        if (isToldAsProblem) {
+            return Stream.of();
+        }
         return result.disturbances().isEmpty()
                 ? Stream.of(result.reason())
                 : result.otherFindings().stream().map(Finding::text);
@@ -216,11 +225,23 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                     case CONTEXT -> !hasFailed && (isVerbose || !Survival.survived(one));
                     case DETAIL -> isVerbose;
                     default ->
-                        (isVerbose || !DataRisks.isOne(finding))
+                        (isVerbose || !isCoveredByProblem(finding))
                                 && (isVerbose
                                         || !FindingType.NO_SPARE_CLIENT.matches(finding)
                                         || !FindingType.PINNED.isIn(one));
                 });
+    }
+
+    /** A problem with the data of a group says more than the notes about its volumes. */
+    private boolean isCoveredByProblem(Finding note) {
+        return Findings.isAny(note, FindingType.EMPTY_VOLUME, FindingType.STRANDED_VOLUME, FindingType.UNMOUNTED_VOLUME)
+                && outcome.diagnosis().problems().stream()
+                        .filter(problem -> problem.severity() == Severity.LOSES_DATA
+                                || problem.severity() == Severity.DATA_AT_RISK)
+                        .anyMatch(problem -> note.subject().stream()
+                                .allMatch(own -> own.job()
+                                                .equals(problem.subject().job())
+                                        && own.group().equals(problem.subject().group())));
     }
 
     /** Each text of some results, with the disturbances that have it. */

@@ -20,6 +20,7 @@ import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TestingResults;
@@ -76,7 +77,7 @@ class TryOutputTest {
                 .contains(
                         "full-disk, " + Survival.result(Verdict.UNSUPPORTED) + ":",
                         "  because",
-                        "      shutdown_delay = \"5s\"");
+                        "        shutdown_delay = \"5s\"");
         assertThat(lines)
                 .filteredOn(line -> line.contains("Change shutdown_delay"))
                 .hasSize(1);
@@ -142,10 +143,12 @@ class TryOutputTest {
 
     @Test
     void textAndPageHaveTheChangeAndTheFailureOnce(@TempDir Path folder) throws IOException {
-        TrialResult result = new TrialResult(
-                Verdict.FAILED,
-                "The job did not survive:\n  - drained-client: because",
-                List.of(tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE))),
+        TrialResult result = Diagnoser.complete(
+                new TrialResult(
+                        Verdict.FAILED,
+                        "The job did not survive:\n  - drained-client: because",
+                        List.of(tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE))),
+                        List.of()),
                 List.of());
         String page = page(folder, result);
 
@@ -185,19 +188,6 @@ class TryOutputTest {
     }
 
     @Test
-    void anotherReasonOfTheSameTypeIsToldToo() {
-        Finding lost = FindingType.RUN_POLICY.finding("no further attempt");
-        Finding repeated = FindingType.RUN_POLICY.finding("replaced anyway");
-
-        assertThat(String.join(
-                        "\n",
-                        lines(result(List.of(
-                                with("killed-task", Verdict.FAILED, lost),
-                                with("lost-client", Verdict.FAILED, repeated))))))
-                .contains(lost.text(), repeated.text());
-    }
-
-    @Test
     void theSameCauseInAnotherTaskIsToldToo() {
         Finding app = Findings.at(new Origin("", "web.nomad", 5), FindingType.TASK_ENDED.finding("the app's end"));
         Finding proxy = Findings.at(new Origin("", "web.nomad", 9), FindingType.TASK_ENDED.finding("the proxy's end"));
@@ -225,27 +215,6 @@ class TryOutputTest {
         assertThat(page(folder, result)).contains("open ones");
     }
 
-    @Test
-    void problemsComeOnceAndTheWorstFirst() {
-        Finding outage = FindingType.OUTAGE.finding("a silence");
-        Finding ofASingle = FindingType.SINGLE_DOWNTIME.finding("of one");
-        Finding loss = FindingType.UNUSED_VOLUME.finding("a loss");
-
-        List<Problem> problems = Problems.of(List.of(
-                with("killed-task", Verdict.FAILED, outage, ofASingle, loss),
-                with("changed-key", Verdict.FAILED, outage, ofASingle, FindingType.TEMPLATE_RESTART.finding("why")),
-                with("lost-client", Verdict.FAILED, outage, FindingType.UNHEALTHY.finding("a lack")),
-                with("rolling-update", Verdict.FAILED, outage, ofASingle, loss)));
-
-        assertThat(problems)
-                .map(problem -> problem.severity() + " " + problem.disturbances())
-                .containsExactly(
-                        "LOSES_DATA [killed-task, rolling-update]",
-                        "NEVER_RECOVERS [lost-client]",
-                        "AVOIDABLE_OUTAGE [changed-key]",
-                        "SINGLE_DOWNTIME [killed-task, rolling-update]");
-    }
-
     @ParameterizedTest
     @CsvSource({"PINNED, try --recovery", "UNUSED_VOLUME, try --records", "NOT_BACK, report"})
     void recoveryIsOfferedOnlyIfNothingIsWorse(FindingType other, String next) {
@@ -263,35 +232,6 @@ class TryOutputTest {
     }
 
     @Test
-    void theHangOfASingleInstanceIsKeptApartFromWhatItDoesToAnotherGroup() {
-        Advice watch = new Advice("check_restart", "why", "lines");
-        Finding cause = FindingType.ADDRESS_IN_ENV.finding("an address");
-        JobTried bare = with(
-                "hung-task",
-                Verdict.FAILED,
-                FindingType.HANGS.finding("a hang"),
-                FindingType.UNWATCHED_TASK.finding("no watch"),
-                FindingType.OUTAGE.finding("a silence"),
-                FindingType.SINGLE_DOWNTIME.finding("of one"),
-                cause);
-
-        List<Problem> problems = Problems.of(List.of(new JobTried(
-                bare.disturbance(),
-                bare.verdict(),
-                bare.reason(),
-                bare.requests(),
-                bare.failedRequests(),
-                bare.longestSilence(),
-                bare.backAfter(),
-                List.of(),
-                List.of(watch),
-                bare.details())));
-
-        assertThat(problems).map(Problem::advice).containsExactly(List.of(), List.of(watch));
-        assertThat(problems.get(0).causes()).containsExactly(cause);
-    }
-
-    @Test
     void aVolumeOfTheImageThatIsNotMountedComesBeforeDowntime() {
         List<String> lines = lines(result(List.of(with(
                 "killed-task",
@@ -301,17 +241,9 @@ class TryOutputTest {
                 FindingType.UNMOUNTED_VOLUME.finding("/var/lib/app")))));
 
         assertThat(lines.get(0)).contains("data");
-        assertThat(lines.get(1)).isEqualTo("/var/lib/app");
-    }
-
-    @Test
-    void anAcceptedFailureIsNoProblem() {
-        Finding outage = FindingType.OUTAGE.finding("a silence");
-        JobTried both = with("killed-task", Verdict.FAILED, outage, FindingType.WRITES_LOST.finding("a loss"));
-
-        assertThat(Problems.of(List.of(both), (result, failure) -> failure.equals(outage)))
-                .flatMap(problem -> problem.worst().failures())
-                .containsExactly(outage);
+        assertThat(String.join("\n", lines))
+                .containsSubsequence("/var/lib/app", "downtime")
+                .containsOnlyOnce("/var/lib/app");
     }
 
     private static List<String> lines(TrialResult result) {
@@ -372,7 +304,7 @@ class TryOutputTest {
     }
 
     private static TrialResult result(List<JobTried> tried) {
-        return new TrialResult(Verdict.FAILED, "because", tried, List.of());
+        return Diagnoser.complete(new TrialResult(Verdict.FAILED, "because", tried, List.of()), List.of());
     }
 
     private static JobTried tried(String disturbance, Verdict verdict, int failed, List<Advice> advice) {

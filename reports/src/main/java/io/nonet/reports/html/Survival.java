@@ -7,7 +7,6 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.AdviceCheck;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.TrialClaims;
@@ -296,7 +295,7 @@ public final class Survival {
     /** The advice from all trials, each once; that from failed trials comes first. */
     public static List<Advice> advice(List<JobTried> tried) {
         Map<String, Advice> byLines = new LinkedHashMap<>();
-        AdviceCheck.apply(tried).stream()
+        tried.stream()
                 .sorted(Comparator.comparing(Survival::survived))
                 .flatMap(one -> one.advice().stream())
                 .forEach(change -> byLines.putIfAbsent(change.lines(), change));

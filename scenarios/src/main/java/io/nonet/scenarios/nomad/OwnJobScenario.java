@@ -22,7 +22,6 @@ import io.nonet.trial.internal.run.TrialRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -75,7 +74,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
                 && result.disturbances().stream().allMatch(OwnJobScenario::cameBack)) {
             story.warn(result.reason());
         } else {
-            withAdvice(result).requireSurvived();
+            result.requireSurvived();
         }
     }
 
@@ -83,16 +82,5 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         return result.verdict() == Verdict.PASSED
                 || result.cameBackUnchecked()
                 || FindingType.MISSING_SERVICE.isIn(result);
-    }
-
-    /** A scenario prints only the reason. */
-    private static TrialResult withAdvice(TrialResult result) {
-        String advice = result.disturbances().stream()
-                .filter(one -> one.verdict() == Verdict.FAILED)
-                .flatMap(one -> one.advice().stream())
-                .map(change -> "\nWhat to do: " + change.why() + "\n" + change.lines())
-                .distinct()
-                .collect(Collectors.joining());
-        return new TrialResult(result.verdict(), result.reason() + advice, result.disturbances(), result.warnings());
     }
 }

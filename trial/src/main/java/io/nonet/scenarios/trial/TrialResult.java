@@ -2,12 +2,15 @@ package io.nonet.scenarios.trial;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.ProblemWords;
 import io.nonet.scenarios.workload.Substitutes;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The result of a {@link Trial}.
@@ -19,6 +22,7 @@ import java.util.List;
  * @param warnings without repeats
  * @param substitutes what ran in place of things that the jobs name
  * @param otherFindings those that belong to no disturbance, such as that a job did not start
+ * @param diagnosis the problems of the jobs, the worst first
  */
 public record TrialResult(
         Verdict verdict,
@@ -26,13 +30,26 @@ public record TrialResult(
         List<JobTried> disturbances,
         List<String> warnings,
         Substitutes substitutes,
-        List<Finding> otherFindings) {
+        List<Finding> otherFindings,
+        Diagnosis diagnosis) {
     public TrialResult {
         requireNonNull(verdict, "verdict");
         requireNonNull(reason, "reason");
         disturbances = List.copyOf(disturbances);
         warnings = List.copyOf(warnings);
         otherFindings = List.copyOf(otherFindings);
+        requireNonNull(diagnosis, "diagnosis");
+    }
+
+    /** One without a diagnosis. */
+    public TrialResult(
+            Verdict verdict,
+            String reason,
+            List<JobTried> disturbances,
+            List<String> warnings,
+            Substitutes substitutes,
+            List<Finding> otherFindings) {
+        this(verdict, reason, disturbances, warnings, substitutes, otherFindings, Diagnosis.NONE);
     }
 
     public TrialResult(
@@ -64,11 +81,14 @@ public record TrialResult(
     /**
      * Does nothing if the jobs survived.
      *
-     * @throws AssertionError with the reason if not; a test's run gets this result's verdict from it
+     * @throws AssertionError with the problems and then the reason if not; a test's run gets this result's verdict from it
      */
     public void requireSurvived() {
         if (!survived()) {
-            throw new NotSurvivedError(verdict, reason);
+            String problems = diagnosis.problems().stream()
+                    .map(problem -> ProblemWords.text(problem, file -> file) + "\n\n")
+                    .collect(Collectors.joining());
+            throw new NotSurvivedError(verdict, problems + reason);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.advice;
 
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.facts.DataLoss;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.round.Disk.File;
@@ -136,7 +137,7 @@ public final class DataAdvice {
         }
         boolean dropsCanary = isInUse && group.hasCanary() && !group.isSystem();
         advise(
-                "volume",
+                AdviceKind.HOST_VOLUME,
                 problem + " A host volume outlives the container. "
                         + (dropsCanary ? "Remove the canary, which would share it. " : "") + where
                         + group.block().volumes().stream()
@@ -167,7 +168,7 @@ public final class DataAdvice {
                 .anyMatch(mount -> mount.block().isEmpty());
         String line = "volumes = [\"../alloc/data:" + home.destination() + "\"]";
         advise(
-                "volumes",
+                AdviceKind.ALLOCATION_MOUNT,
                 home.problem()
                         + " The group's ephemeral_disk moves only alloc/data and local, so mount alloc/data there"
                         + (hasVolumes ? ": add this entry to the task's volumes." : ".")
@@ -184,7 +185,7 @@ public final class DataAdvice {
                         .anyMatch(own ->
                                 own.name().equals(task) && own.networkMode().isEmpty());
         advise(
-                "hostname",
+                AdviceKind.HOSTNAME,
                 "Task " + task
                         + " names its data after its host, and each new container has another name. Give it a fixed one.",
                 joinsGroup ? ServiceAdvice.block("network", line) : inConfig(task, line));
@@ -192,7 +193,7 @@ public final class DataAdvice {
 
     private void ephemeralDisk() {
         advise(
-                "ephemeral_disk",
+                AdviceKind.EPHEMERAL_DISK,
                 "Let Nomad copy alloc/data and local to the replacement. It cannot when a client is lost: data that must outlive"
                         + " one belongs on shared storage or in a database.",
                 ServiceAdvice.block("ephemeral_disk", "sticky  = true\nmigrate = true"));
@@ -214,8 +215,8 @@ public final class DataAdvice {
         return ServiceAdvice.inTask(task, ServiceAdvice.block("config", line));
     }
 
-    private void advise(String stanza, String why, String lines) {
-        advice.add(ServiceAdvice.inGroup(group, stanza, why, lines));
+    private void advise(AdviceKind kind, String why, String lines) {
+        advice.add(ServiceAdvice.inGroup(group, kind, why, lines));
     }
 
     /** For a server that acknowledges writes before it has saved them. */
@@ -225,6 +226,6 @@ public final class DataAdvice {
         String line = weakness.arguments().stream()
                 .map(one -> '"' + one + '"')
                 .collect(Collectors.joining(", ", "args = [", "]"));
-        return ServiceAdvice.inGroup(group, "args", why, inConfig(task, line));
+        return ServiceAdvice.inGroup(group, AdviceKind.SAVE_FIRST, why, inConfig(task, line));
     }
 }

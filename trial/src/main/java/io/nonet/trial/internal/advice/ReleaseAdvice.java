@@ -2,10 +2,10 @@ package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public final class ReleaseAdvice {
                             .compareTo(MIN_HEALTHY_TIME.multipliedBy(2))
                     < 0;
             inUpdate(
-                    "min_healthy_time",
+                    AdviceKind.MIN_HEALTHY_TIME,
                     "Watch each new instance for longer than your bad releases usually live. This one was called healthy before it died. Each step of a rollout takes that much longer.",
                     "min_healthy_time" + (lacksTime ? "  = " : " = ") + "\"" + MIN_HEALTHY_TIME.toSeconds() + "s\""
                             + (lacksTime ? "\n" + deadlines(2) : ""));
@@ -75,7 +75,7 @@ public final class ReleaseAdvice {
         if (release.defect() == Defect.NEVER_PASSES && !group.awaitsChecks()) {
             if (update.healthCheck().equals(Optional.of("task_states"))) {
                 inUpdate(
-                        "health_check",
+                        AdviceKind.HEALTH_CHECK,
                         "Let a deployment wait for the checks. Nomad took an instance for healthy because its task ran.",
                         "health_check = \"checks\"");
             }
@@ -92,13 +92,13 @@ public final class ReleaseAdvice {
         }
         if (atOnce == 0 || (atOnce > 1 && atOnce >= group.count())) {
             inUpdate(
-                    "max_parallel",
+                    AdviceKind.MAX_PARALLEL,
                     "Replace one instance at a time. Nomad stopped all of them before it had seen a new one.",
                     "max_parallel = 1");
         }
         if (seen.mayHaveTwin() && !group.isSystem()) {
             inUpdate(
-                    "canary",
+                    AdviceKind.CANARY,
                     "Start a canary first. Then Nomad stops no old instance for a version that does not get healthy.",
                     "canary       = 1\nauto_promote = true");
         }
@@ -107,7 +107,7 @@ public final class ReleaseAdvice {
     private void toGoBack(Seen seen) {
         if (release.lost() > 0 && !group.revertsByItself()) {
             inUpdate(
-                    "auto_revert",
+                    AdviceKind.AUTO_REVERT,
                     "Let Nomad go back to the old version when it gives a new one up. Else the instances that it has stopped stay missing.",
                     "auto_revert = true");
         }
@@ -119,10 +119,11 @@ public final class ReleaseAdvice {
         if (seen.hasLostAll()
                 && release.outcome() != Outcome.ACCEPTED
                 && release.after().toMinutes() > progressMinutes(healthy)) {
-            inUpdate(
-                    "progress_deadline",
+            Advice sooner = ofUpdate(
+                    AdviceKind.PROGRESS_DEADLINE,
                     "Let Nomad give up sooner, since the group is down until then. Leave time for your image to be pulled.",
                     deadlines(healthy));
+            advice.add(ServiceAdvice.withValue(sooner, List.of(""), healthy));
         }
     }
 
@@ -144,11 +145,16 @@ public final class ReleaseAdvice {
                 .ifPresent(balancer -> advice.add(ServiceAdvice.canaryTags(group, probe, balancer))));
     }
 
-    private void inUpdate(String stanza, String why, String lines) {
-        advice.add(new Advice(
-                stanza,
+    private void inUpdate(AdviceKind kind, String why, String lines) {
+        advice.add(ofUpdate(kind, why, lines));
+    }
+
+    private Advice ofUpdate(AdviceKind kind, String why, String lines) {
+        return ServiceAdvice.at(
+                update.isGiven() ? update.origin() : group.origin(),
+                group,
+                kind,
                 why,
-                ServiceAdvice.block("group \"" + group.name() + "\"", ServiceAdvice.block("update", lines)),
-                Findings.location(update.isGiven() ? update.origin() : group.origin())));
+                ServiceAdvice.block("update", lines));
     }
 }

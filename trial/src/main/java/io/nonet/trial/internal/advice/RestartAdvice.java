@@ -3,6 +3,7 @@ package io.nonet.trial.internal.advice;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.Collections;
@@ -38,7 +39,7 @@ public final class RestartAdvice {
                     if (!group.isSystem() && block.restart().fails()) {
                         return ServiceAdvice.inGroup(
                                 group,
-                                "reschedule",
+                                AdviceKind.UNLIMITED_RESCHEDULE,
                                 "Let Nomad reschedule without a limit. Else it gives up on an instance that keeps failing.",
                                 WITHOUT_LIMIT);
                     }
@@ -49,9 +50,9 @@ public final class RestartAdvice {
                                     .longestDelay()
                                     .plusSeconds(1)
                                     .multipliedBy(Math.max(1, block.restart().attempts()))));
-                    return ServiceAdvice.inGroup(
+                    Advice advice = ServiceAdvice.inGroup(
                             group,
-                            "restart",
+                            AdviceKind.UNLIMITED_RESTARTS,
                             "Let Nomad restart the task for ever, with a short pause when its attempts are used up."
                                     + (group.isSystem() ? " Nothing replaces a failed instance of a system job." : ""),
                             ServiceAdvice.inTask(
@@ -61,6 +62,7 @@ public final class RestartAdvice {
                                             (block.restart().attempts() == 0 ? "attempts = 1\n" : "")
                                                     + "mode     = \"delay\"\ninterval = \"" + interval.toSeconds()
                                                     + "s\"")));
+                    return ServiceAdvice.withValue(advice, List.of(task), interval.toSeconds());
                 });
     }
 
@@ -89,15 +91,16 @@ public final class RestartAdvice {
         boolean isShortened = group.count() == 1 && service.task().isEmpty() && ServiceAdvice.mayRunMoreOften(check);
         Duration interval = isShortened ? ServiceAdvice.SHORT_INTERVAL : check.interval();
         long limit = service.task().isPresent() ? USUAL_LIMIT : Math.max(USUAL_LIMIT, restart.dividedBy(interval) + 2);
-        return ServiceAdvice.inService(
+        Advice advice = ServiceAdvice.inService(
                 group,
                 service,
-                "check_restart",
+                AdviceKind.CHECK_RESTART,
                 "Let Nomad restart a task whose check keeps failing. If its start takes more than "
                         + TO_START.toSeconds() + " s, raise the grace"
                         + (service.task().isPresent() ? "." : " and the limit."),
                 (isShortened ? ServiceAdvice.withShortInterval(check) + "\n" : "")
                         + ServiceAdvice.block(
                                 "check_restart", "limit = " + limit + "\ngrace = \"" + TO_START.toSeconds() + "s\""));
+        return ServiceAdvice.withValue(advice, List.of(service.name()), limit);
     }
 }

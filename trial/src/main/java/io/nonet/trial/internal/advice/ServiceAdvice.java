@@ -5,6 +5,8 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Edit;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -33,7 +35,7 @@ public final class ServiceAdvice {
                         .map(request -> inService(
                                 group,
                                 service,
-                                "check",
+                                AdviceKind.CHECK,
                                 "Add a health check. Without one, Nomad and callers take an instance for healthy before it can answer.",
                                 block("check", request + "\ninterval = \"2s\"\ntimeout  = \"1s\""))))
                 .findFirst();
@@ -68,15 +70,15 @@ public final class ServiceAdvice {
                         .filter(own -> own.name().equals(probe.service()))
                         .findFirst()
                         .orElseThrow(),
-                "canary_tags",
+                AdviceKind.CANARY_TAGS,
                 "Give canaries tags without the users' route. " + balancer.label()
                         + " sent users' requests to a broken one.",
                 "canary_tags = [\"" + tag + "\"]");
     }
 
-    static Advice inService(Group group, ServiceBlock service, String stanza, String why, String lines) {
+    static Advice inService(Group group, ServiceBlock service, AdviceKind kind, String why, String lines) {
         String block = block("service", "name = \"" + service.name() + "\"\n\n" + lines);
-        return at(service.origin(), group, stanza, why, around(service, block));
+        return at(service.origin(), group, kind, why, around(service, block));
     }
 
     /** A {@code check_restart} counts checks, so more of them would make it restart a task that is only starting. */
@@ -94,19 +96,40 @@ public final class ServiceAdvice {
         String why = "Check more often. Callers find a new instance only when its check has passed, up to "
                 + Phrases.seconds(check.interval()) + " after it is ready.";
         String lines = block("service", "name = \"" + service.name() + "\"\n" + withShortInterval(check));
-        return at(check.origin(), group, "interval", why, around(service, lines));
+        return at(check.origin(), group, AdviceKind.CHECK_INTERVAL, why, around(service, lines));
     }
 
     private static String around(ServiceBlock service, String block) {
         return service.task().map(task -> inTask(task, block)).orElse(block);
     }
 
-    public static Advice inGroup(Group group, String stanza, String why, String lines) {
-        return at(group.origin(), group, stanza, why, lines);
+    public static Advice inGroup(Group group, AdviceKind kind, String why, String lines) {
+        return at(group.origin(), group, kind, why, lines);
     }
 
-    static Advice at(Origin origin, Group group, String stanza, String why, String lines) {
-        return new Advice(stanza, why, block("group \"" + group.name() + "\"", lines), Findings.location(origin));
+    /** Advises these lines in the block of a group, at the line of any block. */
+    public static Advice at(Origin origin, Group group, AdviceKind kind, String why, String lines) {
+        Edit edit = new Edit(kind.id(), Optional.of(group.name()), lines, List.of(), Optional.empty());
+        return new Advice(
+                kind.stanza(),
+                why,
+                block("group \"" + group.name() + "\"", lines),
+                Findings.location(origin),
+                Optional.of(edit));
+    }
+
+    /** Advises these lines outside the groups, for the sake of one. */
+    public static Advice inJob(Group group, AdviceKind kind, String why, String lines) {
+        String block = block("job \"" + group.job() + "\"", lines);
+        Edit edit = new Edit(kind.id(), Optional.empty(), block, List.of(), Optional.empty());
+        return new Advice(kind.stanza(), why, block, Findings.location(group.origin()), Optional.of(edit));
+    }
+
+    /** The same advice with the number in its lines that another round may choose differently; see {@link Edit}. */
+    public static Advice withValue(Advice advice, List<String> targets, long value) {
+        Optional<Edit> edit =
+                advice.edit().map(own -> new Edit(own.kind(), own.group(), own.lines(), targets, Optional.of(value)));
+        return new Advice(advice.stanza(), advice.why(), advice.lines(), advice.location(), edit);
     }
 
     public static String inTask(String task, String lines) {

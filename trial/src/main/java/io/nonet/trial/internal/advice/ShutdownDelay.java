@@ -1,16 +1,18 @@
 package io.nonet.trial.internal.advice;
 
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.scenarios.trial.Balancer;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Advises a {@code shutdown_delay} in the block in which it has an effect on a service. */
 public final class ShutdownDelay {
@@ -53,45 +55,47 @@ public final class ShutdownDelay {
 
     /** Removes it from a single instance, wherever the file has one. */
     public static Advice none(Group group) {
-        String line = line(Duration.ZERO);
-        List<String> lines = new ArrayList<>(group.block().shutdownDelay().isZero() ? List.of() : List.of(line));
+        List<String> targets = new ArrayList<>(group.block().shutdownDelay().isZero() ? List.of() : List.of(""));
         group.block().tasks().stream()
                 .filter(task -> !task.shutdownDelay().isZero())
-                .forEach(task -> lines.add(ServiceAdvice.inTask(task.name(), line)));
+                .forEach(task -> targets.add(task.name()));
         String why =
                 "Stop the only instance at once. While it waits, callers do not find it, and its replacement cannot start.";
-        return ServiceAdvice.inGroup(group, "shutdown_delay", why, String.join("\n", lines));
+        return at(group.origin(), group, targets, Duration.ZERO, why);
     }
 
     /** For a task that has to run for as long as another, which has the service. */
     public static Advice ofHelper(Group group, String task, Duration delay) {
-        return ServiceAdvice.inGroup(
-                group,
-                "shutdown_delay",
-                "Keep this task running for as long as the one that has the service.",
-                ServiceAdvice.inTask(task, line(delay)));
+        String why = "Keep this task running for as long as the one that has the service.";
+        return at(group.origin(), group, List.of(task), delay, why);
     }
 
-    /** Rounded up to seconds. */
-    private static String line(Duration delay) {
-        return "shutdown_delay = \"" + delay.plusMillis(999).toSeconds() + "s\"";
+    /** @param targets the names of tasks; an empty one for the group itself */
+    private static Advice at(Origin origin, Group group, List<String> targets, Duration delay, String why) {
+        long seconds = delay.plusMillis(999).toSeconds();
+        String line = "shutdown_delay = \"" + seconds + "s\"";
+        String lines = targets.stream()
+                .map(task -> task.isEmpty() ? line : ServiceAdvice.inTask(task, line))
+                .collect(Collectors.joining("\n"));
+        AdviceKind kind = delay.isZero() ? AdviceKind.NO_SHUTDOWN_DELAY : AdviceKind.SHUTDOWN_DELAY;
+        return ServiceAdvice.withValue(ServiceAdvice.at(origin, group, kind, why, lines), targets, seconds);
     }
 
     /** For at least one service of the group. */
     public static Advice advice(Group group, List<ServiceBlock> services, Duration delay, String why) {
-        String line = line(delay);
         List<TaskBlock> tasks = group.block().tasks().stream()
                 .filter(task ->
                         services.stream().anyMatch(service -> service.task().equals(Optional.of(task.name()))))
                 .toList();
         boolean isForGroup =
                 services.stream().anyMatch(service -> service.task().isEmpty());
-        List<String> lines = new ArrayList<>(isForGroup ? List.of(line) : List.of());
-        tasks.forEach(task -> lines.add(ServiceAdvice.inTask(task.name(), line)));
-        return new Advice(
-                "shutdown_delay",
-                why + (tasks.isEmpty() ? "" : " A service in a task needs the delay in that task."),
-                ServiceAdvice.block("group \"" + group.name() + "\"", String.join("\n", lines)),
-                Findings.location(isForGroup ? group.origin() : tasks.get(0).origin()));
+        List<String> targets = new ArrayList<>(isForGroup ? List.of("") : List.of());
+        tasks.forEach(task -> targets.add(task.name()));
+        return at(
+                isForGroup ? group.origin() : tasks.get(0).origin(),
+                group,
+                targets,
+                delay,
+                why + (tasks.isEmpty() ? "" : " A service in a task needs the delay in that task."));
     }
 }

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.advice;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.util.Optional;
 
@@ -29,6 +30,6 @@ public final class TemplateAdvice {
 
     private static Advice advice(Group group, TaskBlock task, TemplateBlock template, String why, String settings) {
         String lines = ServiceAdvice.inTask(task.name(), ServiceAdvice.block("template", settings));
-        return ServiceAdvice.at(template.origin(), group, "change_mode", why, lines);
+        return ServiceAdvice.at(template.origin(), group, AdviceKind.CHANGE_MODE, why, lines);
     }
 }

@@ -7,6 +7,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
@@ -202,7 +203,8 @@ final class FixTrials {
                 result.disturbances(),
                 result.warnings(),
                 result.substitutes(),
-                List.of(FindingType.INCONCLUSIVE.finding(reason))));
+                List.of(FindingType.INCONCLUSIVE.finding(reason)),
+                result.diagnosis()));
     }
 
     /** The safety violations of other trials take the place of this one's results. */
@@ -214,8 +216,10 @@ final class FixTrials {
                         + violations.stream()
                                 .map(one -> "\n  - " + one.disturbance() + ": " + one.reason())
                                 .collect(Collectors.joining());
-        return new TrialResult(
-                Verdict.FAILED, reason, List.copyOf(all.values()), result.warnings(), result.substitutes(), List.of());
+        return Diagnoser.complete(
+                new TrialResult(
+                        Verdict.FAILED, reason, List.copyOf(all.values()), result.warnings(), result.substitutes()),
+                List.of());
     }
 
     private static List<String> key(JobTried result) {

@@ -2,11 +2,16 @@ package io.nonet.trial.internal.round;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
+import io.nonet.observe.Observation.JobTried.Subject;
 import io.nonet.observe.internal.FindingType;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Gives findings and advice their lines, and tells what findings amount to. */
@@ -15,13 +20,38 @@ public final class Findings {
 
     /** The same finding at a block, unless it has its line already. */
     public static Finding at(Origin block, Finding finding) {
+        return at(List.of(), block, finding);
+    }
+
+    /** The same, and about that block if it is in one of these groups of a job. */
+    public static Finding at(List<Group> groups, Origin block, Finding finding) {
         return new Finding(
                 finding.id(),
                 finding.kind(),
                 finding.text(),
                 finding.duration(),
                 finding.call(),
-                finding.location().or(() -> location(block)));
+                finding.location().or(() -> location(block)),
+                finding.subject().or(() -> subject(groups, block)));
+    }
+
+    /** The group, task and service that a block is, or lies in; empty if it is in none of these groups of a job. */
+    public static Optional<Subject> subject(List<Group> groups, Origin block) {
+        Predicate<Origin> hasIt = outer -> block.equals(outer) || block.isIn(outer);
+        for (Group group : groups) {
+            if (hasIt.test(group.origin())) {
+                Optional<String> task = group.block().tasks().stream()
+                        .filter(own -> hasIt.test(own.origin()))
+                        .map(TaskBlock::name)
+                        .findFirst();
+                Optional<String> service = group.block().allServices().stream()
+                        .filter(own -> hasIt.test(own.origin()))
+                        .map(ServiceBlock::name)
+                        .findFirst();
+                return Optional.of(new Subject(group.job(), Optional.of(group.name()), task, service));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Empty if its line is not known. */

@@ -7,7 +7,6 @@ import static io.nonet.observe.internal.FindingType.UNWATCHED_TASK;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.RestartAdvice;
 import io.nonet.trial.internal.facts.SightingFacts;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Sighting.Hung;
@@ -29,7 +28,7 @@ final class Hang implements Rule<SightingFacts> {
             String text = "Computed, not waited for: once its grace is over, the check_restart of " + group
                     + " restarts a task that hangs after " + Phrases.time(time);
             if (facts.round().isSingle(group) && facts.round().acceptedLimits().isTooLong(time)) {
-                report.add(Findings.at(group.origin(), Outage.of(text, time, facts.job().limits)));
+                report.add(group.origin(), Outage.of(text, time, facts.job().limits));
             } else {
                 report.add(RESTARTS, group.origin(), text + ".");
             }

@@ -4,6 +4,7 @@ import static io.nonet.observe.internal.FindingType.KILLED_IN_SHUTDOWN;
 import static io.nonet.trial.internal.round.Trait.CHANGES_FILE;
 
 import io.nonet.jobs.internal.model.EventType;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 
@@ -28,7 +29,7 @@ final class KilledInShutdown implements Rule<GroupFacts> {
                             .longerKillTimeout(crash.task())
                             .ifPresent(line -> report.advise(
                                     facts.group,
-                                    "kill_timeout",
+                                    AdviceKind.KILL_TIMEOUT,
                                     "Let the task finish its shutdown. That does not help after a crash.",
                                     ServiceAdvice.inTask(crash.task(), line)));
                 });

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.RestartAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
@@ -13,7 +14,7 @@ final class LimitedReschedule implements Rule.OfSettings<Symptoms> {
         if (symptoms.have(Symptom.NOT_RECOVERED) && !isUnlimited) {
             String why =
                     "Let Nomad reschedule without a limit. It gave up on a failed allocation and did not replace it.";
-            report.advise(symptoms.group(), "reschedule", why, RestartAdvice.WITHOUT_LIMIT);
+            report.advise(symptoms.group(), AdviceKind.UNLIMITED_RESCHEDULE, why, RestartAdvice.WITHOUT_LIMIT);
         }
     }
 }

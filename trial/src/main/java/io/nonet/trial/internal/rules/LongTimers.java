@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.Downtime;
@@ -26,14 +27,18 @@ final class LongTimers implements Rule<Downtime> {
         if (isLong(reschedule.minus(SHORTEST_RESCHEDULE))) {
             String why = "Replace a failed instance as soon as Nomad allows. It waited " + Phrases.seconds(reschedule);
             String lines = "reschedule {\n  delay = \"" + SHORTEST_RESCHEDULE.toSeconds() + "s\"\n}";
-            report.advise(group, "reschedule", why + ".", lines);
+            report.advise(group, AdviceKind.QUICK_RESCHEDULE, why + ".", lines);
         }
         Duration restart = downtime.time(Downtime.Part.RESTART_DELAY);
         if (isLong(restart)) {
             String why = "Restart the task at once. It waited " + Phrases.seconds(restart)
                     + ". A task that fails again and again then uses up its attempts sooner.";
             for (String task : downtime.restarted()) {
-                report.advise(group, "restart", why, ServiceAdvice.inTask(task, "restart {\n  delay = \"1s\"\n}"));
+                report.advise(
+                        group,
+                        AdviceKind.QUICK_RESTART,
+                        why,
+                        ServiceAdvice.inTask(task, "restart {\n  delay = \"1s\"\n}"));
             }
         }
         // Beside a second instance the delay helps.

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.Group;
@@ -14,7 +15,7 @@ final class NoCanary implements Rule.OfSettings<Symptoms> {
         boolean mayGetOne = symptoms.have(Symptom.MAY_HAVE_TWIN) && !group.isSystem() && !group.hasCanary();
         if (symptoms.wasDownInUpdate() && stopsEarly && mayGetOne) {
             String why = "Start a canary first. Old instances stopped before new ones were healthy.";
-            report.advise(group, "update", why, """
+            report.advise(group, AdviceKind.CANARY_UPDATE, why, """
                     update {
                       max_parallel = 1
                       health_check = "checks"

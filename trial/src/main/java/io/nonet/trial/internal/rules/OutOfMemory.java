@@ -2,9 +2,12 @@ package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.ResourcesBlock;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.TaskFacts;
+import java.util.List;
 
 /** The kernel has killed a task. */
 final class OutOfMemory implements Rule<TaskFacts> {
@@ -18,7 +21,9 @@ final class OutOfMemory implements Rule<TaskFacts> {
                 int megabytes = task.resources().megabytes().orElse(ResourcesBlock.DEFAULT_MEGABYTES);
                 String why = megabytes + " MB were not enough. Double that, unless the program leaks memory.";
                 String lines = ServiceAdvice.block("resources", "memory = " + 2 * megabytes);
-                report.advise(tasks.group(), "memory", why, ServiceAdvice.inTask(task.name(), lines));
+                Advice more = ServiceAdvice.inGroup(
+                        tasks.group(), AdviceKind.MEMORY, why, ServiceAdvice.inTask(task.name(), lines));
+                report.advise(ServiceAdvice.withValue(more, List.of(task.name()), 2L * megabytes));
             });
             report.supersedes(TaskEnded.class);
         });

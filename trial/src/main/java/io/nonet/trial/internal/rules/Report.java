@@ -4,11 +4,14 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.ServiceAdvice;
+import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.Located;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
 public final class Report {
     private final Optional<Report> whole;
     private final Optional<Origin> origin;
+    private final List<Group> groups;
     private final List<Entry<Finding>> findings = new ArrayList<>();
     private final List<Entry<Advice>> advice = new ArrayList<>();
     private final Set<Class<?>> superseded = new HashSet<>();
@@ -40,6 +44,9 @@ public final class Report {
 
     private <T> Report(Optional<Report> whole, Rule<T> rule, T facts) {
         this.whole = whole;
+        this.groups = facts instanceof JobFacts job
+                ? job.record.groups().stream().map(GroupRecord::group).toList()
+                : whole.map(outer -> outer.groups).orElse(List.of());
         this.origin = facts instanceof Located located ? Optional.of(located.origin()) : Optional.empty();
         run(rule, facts);
     }
@@ -68,7 +75,11 @@ public final class Report {
     }
 
     void add(FindingType type, Origin block, String text) {
-        add(Findings.at(block, type.finding(text)));
+        add(block, type.finding(text));
+    }
+
+    void add(Origin block, Finding finding) {
+        add(Findings.at(groups, block, finding));
     }
 
     void advise(Advice change) {
@@ -76,8 +87,8 @@ public final class Report {
     }
 
     /** Advises these lines in the block of a group. */
-    void advise(Group group, String stanza, String why, String lines) {
-        advise(ServiceAdvice.inGroup(group, stanza, why, lines));
+    void advise(Group group, AdviceKind kind, String why, String lines) {
+        advise(ServiceAdvice.inGroup(group, kind, why, lines));
     }
 
     /** Neither the findings nor the advice of these rules count. */
@@ -192,7 +203,7 @@ public final class Report {
     }
 
     private Finding located(Finding finding) {
-        return origin.map(block -> Findings.at(block, finding)).orElse(finding);
+        return origin.map(block -> Findings.at(groups, block, finding)).orElse(finding);
     }
 
     private Stream<Entry<Finding>> standing() {

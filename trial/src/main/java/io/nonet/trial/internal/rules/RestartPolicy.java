@@ -4,7 +4,6 @@ import static io.nonet.observe.internal.FindingType.RESTARTS;
 
 import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.trial.internal.facts.SightingFacts;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Sighting.Crashed;
@@ -33,7 +32,7 @@ final class RestartPolicy implements Rule<SightingFacts> {
                 + group + " has used up its " + Phrases.count(restart.attempts(), "attempt") + ", " + then;
         Duration pause = restart.fails() ? group.rescheduleDelay() : restart.interval();
         if (facts.round().isSingle(group) && facts.job().limits.exceedsMaxOutage(pause)) {
-            report.add(Findings.at(group.origin(), Outage.of(text, pause, facts.job().limits)));
+            report.add(group.origin(), Outage.of(text, pause, facts.job().limits));
         } else {
             report.add(RESTARTS, group.origin(), Phrases.sentence(text));
         }

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
@@ -25,6 +26,6 @@ final class SecondInstance implements Rule.OfSettings<Symptoms> {
     static Advice advice(Group group) {
         String why =
                 "Run two instances, if they may work side by side and keep no state in memory. Nonet saw none on disk.";
-        return ServiceAdvice.inGroup(group, "count", why, "count = 2");
+        return ServiceAdvice.inGroup(group, AdviceKind.SECOND_INSTANCE, why, "count = 2");
     }
 }

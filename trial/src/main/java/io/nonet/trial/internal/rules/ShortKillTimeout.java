@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.Group;
@@ -15,7 +16,7 @@ final class ShortKillTimeout implements Rule.OfSettings<Symptoms> {
                     .flatMap(group::task)
                     .flatMap(task ->
                             group.longerKillTimeout(task.name()).map(line -> ServiceAdvice.inTask(task.name(), line)))
-                    .ifPresent(lines -> report.advise(group, "kill_timeout", why, lines));
+                    .ifPresent(lines -> report.advise(group, AdviceKind.KILL_TIMEOUT, why, lines));
         }
     }
 }

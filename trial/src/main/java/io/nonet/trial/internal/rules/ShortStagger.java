@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 
@@ -23,9 +23,8 @@ final class ShortStagger implements Rule.OfSettings<Symptoms> {
                             ? "Wait longer between two clients. Nomad stopped the next instance before the last was healthy."
                             : "Update one client at a time. Nomad stopped several instances at once.")
                     + " In a system job, the block works only outside the groups.";
-            String lines = "job \"" + group.job()
-                    + "\" {\n  update {\n    max_parallel = 1\n    stagger      = \"30s\"\n  }\n}";
-            report.advise(new Advice("update", why, lines, Findings.location(group.origin())));
+            String lines = "update {\n  max_parallel = 1\n  stagger      = \"30s\"\n}";
+            report.advise(ServiceAdvice.inJob(group, AdviceKind.SERIAL_UPDATE, why, lines));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.STOPPED_ON_RECONNECT;
 import static io.nonet.trial.internal.round.Trait.DISCONNECTS_CLIENTS;
 
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
@@ -22,11 +23,11 @@ final class StoppedOnReconnect implements Rule<GroupFacts> {
                         + " as lost, and stopped them when their clients reconnected, before any replacement was healthy.");
         String why = "Let instances keep running when their client reconnects within this time.";
         if (VersionFacts.DISCONNECT_BLOCK.holdsFor(group.nomad())) {
-            report.advise(group, "disconnect", why, ServiceAdvice.block("disconnect", "lost_after = \"1h\""));
+            report.advise(group, AdviceKind.DISCONNECT, why, ServiceAdvice.block("disconnect", "lost_after = \"1h\""));
         } else {
             report.advise(
                     group,
-                    "max_client_disconnect",
+                    AdviceKind.MAX_CLIENT_DISCONNECT,
                     why + " From Nomad 1.8 on, write disconnect { lost_after = \"1h\" } instead.",
                     "max_client_disconnect = \"1h\"");
         }

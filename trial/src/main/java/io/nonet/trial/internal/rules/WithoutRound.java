@@ -47,7 +47,8 @@ public final class WithoutRound {
         for (Group group : groups) {
             readings.forEach((probe, writes) -> {
                 if (probe.reaches(group) && !limits.caches().contains(probe.service())) {
-                    LostWrites.loss(probe, writes).ifPresent(loss -> found.add(Findings.at(group.origin(), loss)));
+                    LostWrites.loss(probe, writes)
+                            .ifPresent(loss -> found.add(Findings.at(groups, group.origin(), loss)));
                 }
             });
         }
@@ -63,7 +64,11 @@ public final class WithoutRound {
                 .flatMap(symptoms -> Report.of(Rules.SETTINGS, symptoms).advice().stream())
                 // The later sentences tell what was seen.
                 .map(one -> new Advice(
-                        one.stanza(), one.why().replaceFirst("(?<=\\.) .*", ""), one.lines(), one.location()))
+                        one.stanza(),
+                        one.why().replaceFirst("(?<=\\.) .*", ""),
+                        one.lines(),
+                        one.location(),
+                        one.edit()))
                 .distinct()
                 .toList();
     }

@@ -1,19 +1,29 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.AdviceCheck;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.diagnosis.Diagnoser;
 import java.util.List;
 
 /**
  * The verdict of a trial that only starts its jobs, or could not go on, and why.
  *
  * @param type what it is as a finding, unless it has passed
+ * @param problems those that have ended it, such as those of a failed start; without secrets
  */
-public record Ending(Verdict verdict, String reason, FindingType type) {
+public record Ending(Verdict verdict, String reason, FindingType type, List<Problem> problems) {
+    public Ending {
+        problems = List.copyOf(problems);
+    }
+
+    public Ending(Verdict verdict, String reason, FindingType type) {
+        this(verdict, reason, type, List.of());
+    }
+
     /** One whose verdict says all. Without a round, only a start can fail. */
     public Ending(Verdict verdict, String reason) {
         this(
@@ -29,7 +39,8 @@ public record Ending(Verdict verdict, String reason, FindingType type) {
 
     /** The result of a trial that has ended so, after these results of disturbances. */
     public TrialResult result(List<JobTried> tried, List<String> warnings) {
-        return new TrialResult(
-                verdict, reason, AdviceCheck.apply(tried), warnings, Substitutes.NONE, List.of(type.finding(reason)));
+        return Diagnoser.complete(
+                new TrialResult(verdict, reason, tried, warnings, Substitutes.NONE, List.of(type.finding(reason))),
+                problems);
     }
 }

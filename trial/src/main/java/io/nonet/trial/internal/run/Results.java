@@ -3,11 +3,11 @@ package io.nonet.trial.internal.run;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.AdviceCheck;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.diagnosis.Diagnoser;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +31,7 @@ final class Results {
             Substitutes substitutes) {
         List<String> order =
                 Arrays.stream(Disturbance.values()).map(Disturbance::label).toList();
-        List<JobTried> sorted = AdviceCheck.apply(results).stream()
+        List<JobTried> sorted = results.stream()
                 .sorted(Comparator.comparingInt(one -> order.indexOf(one.disturbance())))
                 .toList();
         Ending overall = overall(sorted, endings, notDone.isEmpty());
@@ -39,7 +39,7 @@ final class Results {
         boolean hasEnded = overall.verdict() != Verdict.PASSED
                 && failed(sorted).isEmpty()
                 && (!endings.isEmpty() || sorted.isEmpty());
-        return new TrialResult(
+        TrialResult result = new TrialResult(
                 overall.verdict() == Verdict.PASSED && !notDone.isEmpty() ? Verdict.INCONCLUSIVE : overall.verdict(),
                 overall.reason() + rest + (substitutes.standIns() ? "\nStand-ins ran in place of the tasks." : ""),
                 sorted,
@@ -47,6 +47,7 @@ final class Results {
                 substitutes,
                 // What was not done follows from an early end.
                 hasEnded ? List.of(overall.type().finding(overall.reason() + rest)) : notDone);
+        return Diagnoser.complete(result, overall.problems());
     }
 
     private static List<JobTried> failed(List<JobTried> results) {

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
@@ -71,6 +72,10 @@ public record TrialOutcome(
                 Substitutes.NONE,
                 List.of(Findings.of(FindingType.CANNOT_RUN, reason)));
         return new TrialOutcome(result, End.REFUSED, request.onlyStarts(), List.of(), List.of(), Optional.empty());
+    }
+
+    public Diagnosis diagnosis() {
+        return result.diagnosis();
     }
 
     public TrialOutcome with(TrialResult other) {

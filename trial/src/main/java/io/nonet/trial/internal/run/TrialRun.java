@@ -6,6 +6,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Step;
@@ -190,6 +191,7 @@ public final class TrialRun {
                 parts.stream().flatMap(warnings).toList(),
                 parts.get(parts.size() - 1).substitutes());
         parts.stream().skip(1).flatMap(results).forEach(first::record);
+        first.record(new Diagnosed(result.diagnosis()));
         agenda.differences.bearingOn(result.verdict()).forEach(difference -> difference.noteOn(first));
         List<String> known = warnings.apply(parts.get(0)).toList();
         result.warnings().stream().filter(warning -> !known.contains(warning)).forEach(new Story(first)::warn);

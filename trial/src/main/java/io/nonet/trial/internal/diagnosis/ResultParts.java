@@ -1,10 +1,11 @@
-package io.nonet.cli.trial;
+package io.nonet.trial.internal.diagnosis;
 
-import io.nonet.cli.trial.Problem.Occurrence;
-import io.nonet.cli.trial.Problem.Severity;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.FindingType.Gravity;
 import io.nonet.trial.internal.round.Findings;
@@ -15,10 +16,22 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Divides the failures, causes and advice of a failed result among the problems that it shows. Each takes its own from the rest. For one use. */
+/** Divides the failures, causes and advice of a failed result among the problems that it shows. Each takes its own from the rest. */
 final class ResultParts {
-    private static final Set<String> KEEP_DATA = Set.of("volume", "volumes", "hostname", "ephemeral_disk", "args");
-    private static final Set<String> SHORTEN_DOWNTIME = Set.of("count", "restart", "reschedule", "interval");
+    static final Set<AdviceKind> SHORTEN_DOWNTIME = Set.of(
+            AdviceKind.SECOND_INSTANCE,
+            AdviceKind.CANARY_UPDATE,
+            AdviceKind.SERIAL_UPDATE,
+            AdviceKind.QUICK_RESTART,
+            AdviceKind.QUICK_RESCHEDULE,
+            AdviceKind.CHECK_INTERVAL);
+
+    private static final Set<AdviceKind> KEEP_DATA = Set.of(
+            AdviceKind.HOST_VOLUME,
+            AdviceKind.ALLOCATION_MOUNT,
+            AdviceKind.HOSTNAME,
+            AdviceKind.EPHEMERAL_DISK,
+            AdviceKind.SAVE_FIRST);
     private static final FindingType[] LOSE_DATA = {
         FindingType.DATA_STAYS,
         FindingType.UNSAVED_WRITES,
@@ -33,8 +46,16 @@ final class ResultParts {
     private final List<Advice> advice;
     private final List<Occurrence> parts = new ArrayList<>();
 
-    /** @param counts whether a failure is one to tell */
-    ResultParts(JobTried result, Predicate<Finding> counts) {
+    /**
+     * None unless the result has failed.
+     *
+     * @param counts whether a failure is one to tell
+     */
+    static List<Occurrence> of(JobTried result, Predicate<Finding> counts) {
+        return result.verdict() == Verdict.FAILED ? new ResultParts(result, counts).split() : List.of();
+    }
+
+    private ResultParts(JobTried result, Predicate<Finding> counts) {
         this.result = result;
         failures = ofKind(Finding.FAILURE, result);
         if (failures.isEmpty()) {
@@ -49,7 +70,7 @@ final class ResultParts {
         advice = new ArrayList<>(result.advice());
     }
 
-    List<Occurrence> split() {
+    private List<Occurrence> split() {
         boolean hasDowntime = FindingType.SINGLE_DOWNTIME.isIn(result);
         add(Severity.LOSES_DATA, one -> FindingType.gravityOf(one) == Gravity.LOSS, KEEP_DATA, LOSE_DATA);
         if (hasDowntime && FindingType.HANGS.isIn(result)) {
@@ -57,7 +78,7 @@ final class ResultParts {
             add(
                     Severity.SINGLE_HANG,
                     one -> FindingType.HANGS.matches(one) || (onlyHangs && isDowntime(one)),
-                    Set.of("check_restart"),
+                    Set.of(AdviceKind.CHECK_RESTART),
                     FindingType.UNWATCHED_TASK);
         }
         if (failures.stream().anyMatch(one -> FindingType.gravityOf(one) == Gravity.LASTING)
@@ -65,17 +86,13 @@ final class ResultParts {
             add(Severity.NEVER_RECOVERS, any -> true, Set.of());
         } else if (causes.isEmpty()) {
             add(Severity.SINGLE_DOWNTIME, this::isDowntime, SHORTEN_DOWNTIME);
-        } else if (hasDowntime) {
-            // Less downtime of a single instance would only hide the cause.
-            advice.removeIf(one ->
-                    SHORTEN_DOWNTIME.contains(one.stanza()) || one.stanza().equals("update"));
         }
         add(Severity.AVOIDABLE_OUTAGE, any -> true, Set.of());
         return parts;
     }
 
     /** The part that takes the last failure also gets all causes and advice that are left. */
-    private void add(Severity severity, Predicate<Finding> which, Set<String> stanzas, FindingType... ownCauses) {
+    private void add(Severity severity, Predicate<Finding> which, Set<AdviceKind> kinds, FindingType... ownCauses) {
         List<Finding> own = take(failures, which);
         if (!own.isEmpty()) {
             parts.add(new Occurrence(
@@ -83,7 +100,7 @@ final class ResultParts {
                     severity,
                     own,
                     take(causes, one -> failures.isEmpty() || Findings.isAny(one, ownCauses)),
-                    take(advice, one -> failures.isEmpty() || stanzas.contains(one.stanza()))));
+                    take(advice, one -> failures.isEmpty() || AdviceKind.isAny(one, kinds))));
         }
     }
 

@@ -1,43 +1,43 @@
-package io.nonet.cli.trial;
+package io.nonet.trial.internal.diagnosis;
 
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
 import java.util.List;
-import java.util.Optional;
 
 /** Names a problem in a few words. */
 final class ProblemTitle {
     private ProblemTitle() {}
 
-    /** Words that follow "job", such as {@code web drops requests: it runs out of memory}. */
-    static String of(Problem problem) {
-        if (problem.severity() == Problem.Severity.SINGLE_DOWNTIME) {
-            return problem.job() + " has downtime, since it runs a single instance";
+    /** See {@code Problem.title}. */
+    static String of(Occurrence worst, List<Finding> causes, List<Advice> changes) {
+        if (worst.severity() == Severity.SINGLE_DOWNTIME) {
+            return "has downtime, since it runs a single instance";
         }
-        if (problem.causes().stream().anyMatch(FindingType.STALE_REGISTRATION::matches)) {
-            return problem.job() + " keeps a dead instance in Consul: it has no health check";
+        if (causes.stream().anyMatch(FindingType.STALE_REGISTRATION::matches)) {
+            return "keeps a dead instance in Consul: it has no health check";
         }
-        String what =
-                failure(FindingType.of(problem.worst().failures().get(0).id()).orElse(FindingType.NOT_SURVIVED));
-        String why = problem.causes().stream()
+        String what = failure(FindingType.of(worst.findings().get(0).id()).orElse(FindingType.NOT_SURVIVED));
+        String why = causes.stream()
                 .flatMap(one -> FindingType.of(one.id()).map(ProblemTitle::cause).stream())
                 .filter(words -> !words.isEmpty())
                 .findFirst()
                 .map(": "::concat)
-                .or(() -> changes(problem))
-                .orElse("");
-        return problem.job() + " " + what + why;
+                .orElseGet(() -> changes(changes));
+        return what + why;
     }
 
-    private static Optional<String> changes(Problem problem) {
-        List<String> stanzas = problem.advice().stream().map(Advice::stanza).toList();
-        if (stanzas.contains("volume")) {
-            return Optional.of(": it needs a volume" + (stanzas.contains("hostname") ? " and a fixed hostname" : ""));
+    private static String changes(List<Advice> changes) {
+        if (changes.stream().anyMatch(AdviceKind.HOST_VOLUME::matches)) {
+            return ": it needs a volume"
+                    + (changes.stream().anyMatch(AdviceKind.HOSTNAME::matches) ? " and a fixed hostname" : "");
         }
-        if (stanzas.contains("args")) {
-            return Optional.of(": it saves them too late");
+        if (changes.stream().anyMatch(AdviceKind.SAVE_FIRST::matches)) {
+            return ": it saves them too late";
         }
-        return stanzas.stream().findFirst().map("; change "::concat);
+        return changes.isEmpty() ? "" : "; change " + changes.get(0).stanza();
     }
 
     private static String failure(FindingType type) {
@@ -68,6 +68,8 @@ final class ProblemTitle {
             case DATA_LEFT_BEHIND, DATA_SHRUNK -> "loses its data";
             case DATA_NOT_USED -> "ignores its old data after a restart";
             case UNUSED_VOLUME -> "does not use its volume, and probably loses its data";
+            case STRANDED_VOLUME -> "probably loses its data: it moves to another client, and its volume does not";
+            case UNMOUNTED_VOLUME -> "probably loses its data: nothing is mounted at its image's volume";
             default -> "fails";
         };
     }

@@ -1,0 +1,104 @@
+package io.nonet.observe.internal;
+
+import io.nonet.observe.Diagnosis.Evidence;
+import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Diagnosis.Severity;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Edit;
+import io.nonet.observe.Observation.JobTried.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** The sentences in which all outputs tell a problem. The parameter {@code shown} gives the name of a job file for the user. */
+public final class ProblemWords {
+    private ProblemWords() {}
+
+    /** The whole problem as plain text, without wrapping. The lines after its heading are indented. */
+    public static String text(Problem problem, UnaryOperator<String> shown) {
+        List<String> lines = new ArrayList<>(List.of(whatHappened(problem)));
+        List<String> reasons = reasons(problem);
+        reasons.stream().limit(1).forEach(reason -> lines.add("Why: " + reason));
+        problem.remedy().ifPresent(remedy -> lines.add("Fix: " + remedy));
+        for (Advice change : problem.changes()) {
+            lines.add(heading(change, shown.apply(problem.file())));
+            lines.add(lines(change).indent(4).stripTrailing());
+        }
+        reasons.stream().skip(1).forEach(reason -> lines.add("Also: " + reason));
+        log(problem).ifPresent(lines::add);
+        return heading(problem, shown) + "\n"
+                + String.join("\n", lines).indent(2).stripTrailing();
+    }
+
+    /** Such as {@code Job web drops requests: it runs out of memory}. */
+    public static String title(Problem problem) {
+        return "Job " + problem.subject().job() + " " + problem.title();
+    }
+
+    /** Its title, and its line in brackets. */
+    public static String heading(Problem problem, UnaryOperator<String> shown) {
+        return title(problem)
+                + problem.location()
+                        .map(at -> " (" + shown.apply(at.file()) + ":" + at.line() + ")")
+                        .orElse("");
+    }
+
+    /** Such as {@code Change count in web.nomad:3, group "web": Run two instances.} */
+    public static String heading(Advice change, String file) {
+        return "Change " + change.stanza() + " in " + file
+                + change.location().map(at -> ":" + at.line()).orElse("")
+                + change.group().map(group -> ", group \"" + group + "\"").orElse("") + ": " + change.why();
+    }
+
+    /** The lines that follow the heading of a change, which names their group. */
+    public static String lines(Advice change) {
+        return change.edit().map(Edit::lines).orElse(change.lines());
+    }
+
+    /** Its worst evidence, with the disturbances. */
+    public static String whatHappened(Problem problem) {
+        List<String> all = problem.disturbances();
+        if (problem.severity() == Severity.SINGLE_DOWNTIME) {
+            return problem.evidence().stream()
+                    .map(ProblemWords::downtime)
+                    .collect(Collectors.joining(", ", "Downtime: ", ""));
+        } else if (problem.severity() == Severity.DATA_AT_RISK || all.contains(Evidence.START)) {
+            return problem.finding().text();
+        }
+        String more =
+                switch (all.size()) {
+                    case 1 -> "";
+                    case 2 -> " (also " + all.get(1) + ")";
+                    default -> " (and " + (all.size() - 1) + " more)";
+                };
+        return "In " + all.get(0) + more + ": " + problem.finding().text();
+    }
+
+    private static String downtime(Evidence seen) {
+        return String.format(
+                Locale.ROOT,
+                "%s %.1f s",
+                seen.disturbance(),
+                seen.downtime().orElse(Duration.ZERO).toMillis() / 1e3);
+    }
+
+    /** Its causes. If it has neither a cause nor a change, the notes that may explain it. */
+    public static List<String> reasons(Problem problem) {
+        if (!problem.causes().isEmpty() || !problem.changes().isEmpty()) {
+            return problem.causes().stream().map(Finding::text).distinct().toList();
+        }
+        return problem.evidence().get(0).details().stream()
+                .filter(note -> !FindingType.RETRY.matches(note))
+                .map(Finding::text)
+                .toList();
+    }
+
+    /** The line that names the file with the task's output. */
+    public static Optional<String> log(Problem problem) {
+        return problem.evidence().get(0).log().map("Log: "::concat);
+    }
+}

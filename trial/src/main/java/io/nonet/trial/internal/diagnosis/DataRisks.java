@@ -1,0 +1,43 @@
+package io.nonet.trial.internal.diagnosis;
+
+import io.nonet.observe.Diagnosis.Severity;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Subject;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.round.Findings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The signs that an idle job would lose data. An empty volume alone is none: most are mounted where they belong. */
+final class DataRisks {
+    private DataRisks() {}
+
+    static List<Occurrence> in(List<JobTried> tried) {
+        List<Occurrence> risks = new ArrayList<>();
+        for (JobTried result : tried) {
+            for (Finding note : result.findings()) {
+                if (Findings.isAny(note, FindingType.STRANDED_VOLUME, FindingType.UNMOUNTED_VOLUME)
+                        && !hasLostData(Occurrence.job(result), note, tried)) {
+                    risks.add(new Occurrence(result, Severity.DATA_AT_RISK, List.of(note), List.of(), List.of()));
+                }
+            }
+        }
+        return risks;
+    }
+
+    /** A loss that was seen in the note's group has its own problem. */
+    private static boolean hasLostData(String job, Finding note, List<JobTried> tried) {
+        return tried.stream()
+                .filter(result -> Occurrence.job(result).equals(job))
+                .flatMap(result -> result.findings().stream())
+                .anyMatch(finding -> FindingType.gravityOf(finding) == Gravity.LOSS
+                        && group(finding).equals(group(note)));
+    }
+
+    private static Optional<String> group(Finding finding) {
+        return finding.subject().flatMap(Subject::group);
+    }
+}
