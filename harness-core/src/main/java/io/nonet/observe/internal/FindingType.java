@@ -267,6 +267,11 @@ public enum FindingType {
             "You named a disturbance that would affect nothing in this job, or for which the cluster has too few"
                     + " nodes.",
             "Remove it from `--against`, or use a larger cluster."),
+    WORK_TOO_SHORT(
+            Gravity.DOUBT,
+            Accept.YES,
+            "The work of a batch job has run well, but it ends within 2 s, before a disturbance can hit it. So Nonet has tried none.",
+            "If it is always that short, only run it, with `--against none`. Otherwise give it more to do, with `--var`, `--meta` or `--payload`."),
     MISSING_SERVICE(
             Gravity.DOUBT,
             Accept.YES,

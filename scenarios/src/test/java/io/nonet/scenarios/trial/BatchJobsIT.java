@@ -51,6 +51,16 @@ class BatchJobsIT {
         assertThat(result.findings("missed-launch")).hasSize(1);
     }
 
+    @Test
+    void workThatEndsAtOnceRunsOnceAndMeetsNoDisturbance(Cluster cluster) {
+        TrialResult result = Trial.of(job("parameterized {}", "", 0)).run(cluster);
+
+        assertThat(result.survived()).isFalse();
+        assertThat(result.otherFindings()).map(JobTried.Finding::id).containsExactly("work-too-short");
+        assertThat(result.disturbances()).isEmpty();
+        assertThat(cluster.nomad().jobs().list("work/")).hasSize(1);
+    }
+
     private static JobFile job(String inJob, String inGroup, int seconds) {
         return new JobFile("work.nomad", """
                 job "work" {

@@ -21,6 +21,9 @@ public final class OutcomeWords {
                 && result.otherFindings().stream().anyMatch(FindingType.CANNOT_RUN::matches)) {
             return "cannot run";
         }
+        if (result.otherFindings().stream().anyMatch(FindingType.WORK_TOO_SHORT::matches)) {
+            return "ran well, too short to disturb";
+        }
         if (outcome.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             return result.survived() ? "healthy" : "not healthy";
         }

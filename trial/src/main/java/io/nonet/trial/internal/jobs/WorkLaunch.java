@@ -6,6 +6,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +67,15 @@ public final class WorkLaunch {
         return job.running.nomad().jobs().list(job.id() + "/periodic-").stream()
                 .map(JobStub::id)
                 .collect(Collectors.toSet());
+    }
+
+    /** The allocations of a job, and of all that were launched or dispatched from it. */
+    public static List<Allocation> allRuns(TrialJob job) {
+        List<Allocation> runs = new ArrayList<>(job.running.allocations());
+        var jobs = job.running.nomad().jobs();
+        jobs.list(job.id() + "/")
+                .forEach(child -> runs.addAll(jobs.history(child.id()).allocations()));
+        return runs;
     }
 
     private void awaitBegin(TrialJob job) {

@@ -92,6 +92,10 @@ final class JobsUnderLoad {
                             .map(cluster.timeline().redaction()::apply)
                             .collect(Collectors.joining(" "))));
         }
+        Optional<Ending> tooShort = ShortWork.of(jobs, cluster.timeline().redaction());
+        if (tooShort.isPresent()) {
+            return tooShort;
+        }
         Set<String> disturbed = ConcurrentHashMap.newKeySet();
         Clients clients = new Clients(cluster, jobs, disturbed::contains);
         try {

@@ -1,9 +1,11 @@
 package io.nonet.trial.internal.suspect;
 
 import io.nonet.docker.internal.ImageConfig;
+import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
@@ -40,8 +42,7 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
         List<Finding> found = new ArrayList<>();
         groups.forEach(group -> found.addAll(new PortSuspicions(group.block(), images).all()));
         if (!onlyStarts && !job.model().isBatch()) {
-            groups.forEach(group ->
-                    group.mainTasks().forEach(task -> ofData(group, task).ifPresent(found::add)));
+            found.addAll(ofData(groups));
             groups.forEach(group -> ofRequests(group, groups).ifPresent(found::add));
         }
         return found.stream()
@@ -55,32 +56,45 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
                 .toList();
     }
 
-    private Optional<Finding> ofData(Group group, TaskBlock task) {
-        boolean isCache =
-                group.services().stream().anyMatch(service -> limits.caches().contains(service.name()));
-        if (isCache || namesOtherStorage(task)) {
-            return Optional.empty();
+    private List<Finding> ofData(List<Group> groups) {
+        List<TaskBlock> tasks = groups.stream()
+                .filter(group ->
+                        group.services().stream().map(ServiceBlock::name).noneMatch(limits.caches()::contains))
+                .flatMap(Group::mainTasks)
+                .toList();
+        List<Finding> found = new ArrayList<>();
+        for (TaskBlock task : tasks) {
+            List<String> paths = unmounted(task);
+            // Beside a task that stores the data, the same image runs a helper, such as Redis Sentinel.
+            if (!paths.isEmpty()
+                    && tasks.stream()
+                            .noneMatch(other -> TaskImages.of(other).equals(TaskImages.of(task))
+                                    && unmounted(other).isEmpty())) {
+                found.add(Findings.at(
+                        task.origin(),
+                        FindingType.UNMOUNTED_VOLUME.finding("Task " + task.name()
+                                + " may lose data: its image declares a volume at " + Phrases.some(paths)
+                                + ", and the job mounts nothing there.")));
+            }
         }
-        // A mount above a declared volume does not count: Docker puts an unnamed volume over it.
-        List<String> unmounted = images.apply(task).stream()
+        return found;
+    }
+
+    /** A mount above a declared volume does not count: Docker puts an unnamed volume over it. */
+    private List<String> unmounted(TaskBlock task) {
+        if (namesOtherStorage(task)) {
+            return List.of();
+        }
+        return images.apply(task).stream()
                 .flatMap(image -> image.volumes().stream())
                 .map(Mounts::normalize)
                 .filter(path -> !limits.isInCache(path))
                 .filter(path -> task.settings().get().mountPoints().stream()
                         .noneMatch(point -> point.contains("${") || (point + "/").startsWith(path + "/")))
                 .toList();
-        if (unmounted.isEmpty()) {
-            return Optional.empty();
-        }
-        return suspect(
-                FindingType.UNMOUNTED_VOLUME,
-                task.origin(),
-                "Task " + task.name()
-                        + " may lose data: its image declares a volume at " + Phrases.some(unmounted)
-                        + ", and the job mounts nothing there.");
     }
 
-    /** Whether its settings may send its data to the allocation's folder, or to another mount. */
+    /** Whether its settings may send its data to the allocation's folder, or to a mount that does not look like a file. */
     private static boolean namesOtherStorage(TaskBlock task) {
         DriverSettings settings = task.settings().get();
         List<String> texts = new ArrayList<>(task.texts().get());
@@ -110,11 +124,11 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
                     group.origin(),
                     "Group " + group.name() + " has one instance, so it is down while that is replaced.");
         }
-        List<String> lacking = Stream.of(
-                        ServiceAdvice.check(group, List.of()), ShutdownDelay.whereLacking(group, List.of(), ""))
-                .flatMap(Optional::stream)
-                .map(change -> "no " + change.stanza())
-                .toList();
+        List<String> lacking = new ArrayList<>();
+        if (group.checks().isEmpty()) {
+            ServiceAdvice.check(group, List.of()).ifPresent(change -> lacking.add("no check"));
+        }
+        ShutdownDelay.whereLacking(group, List.of(), "").ifPresent(change -> lacking.add("no shutdown_delay"));
         if (lacking.isEmpty() || limits.retries()) {
             return Optional.empty();
         }
