@@ -99,24 +99,38 @@ final class TrialProgress implements TrialDisplay {
     /** Follows the steps of one cluster. */
     private final class Steps implements Lane, ObservationListener {
         private final Deque<String> steps = new ArrayDeque<>();
-        private String doing = "launch a cluster";
+        /** The last sign of life of each step that has not ended. */
+        private final Map<String, String> reasons = new HashMap<>();
+
+        private String step = "launch a cluster";
 
         @Override
         public void seen(TimedObservation<?> seen) {
             synchronized (TrialProgress.this) {
-                if (seen.observation() instanceof Step step && !step.isWarning()) {
-                    if (step.stage() == StepStage.STARTED) {
-                        steps.push(step.description());
+                if (seen.observation() instanceof Step next && !next.isWarning()) {
+                    if (next.stage() == StepStage.STARTED) {
+                        steps.push(next.description());
                     } else {
-                        steps.remove(step.description());
+                        steps.remove(next.description());
                     }
-                    doing = requireNonNullElse(steps.peek(), doing);
+                    reasons.remove(next.description());
+                    step = requireNonNullElse(steps.peek(), step);
                 }
-                StepPrinter.signOfLife(seen.observation()).ifPresent(words -> {
-                    String step = requireNonNullElse(steps.peek(), "");
-                    doing = words.startsWith(step) ? words : step + ": " + words;
-                });
+                StepPrinter.signOfLife(seen.observation()).ifPresent(words -> reasons.put(step, words));
             }
+        }
+
+        @Override
+        public Optional<String> waitsFor() {
+            synchronized (TrialProgress.this) {
+                return Optional.ofNullable(reasons.get(step));
+            }
+        }
+
+        private String doing() {
+            return waitsFor()
+                    .map(words -> steps.isEmpty() || words.startsWith(step) ? words : step + ": " + words)
+                    .orElse(step);
         }
 
         @Override
@@ -167,7 +181,7 @@ final class TrialProgress implements TrialDisplay {
         } else if (Duration.between(lastSaid, clock.instant()).compareTo(LONGEST_SILENCE) >= 0) {
             Map<String, List<String>> byStep = new LinkedHashMap<>();
             rows.forEach((label, row) -> row.lane()
-                    .ifPresent(lane -> byStep.computeIfAbsent(lane.doing, any -> new ArrayList<>())
+                    .ifPresent(lane -> byStep.computeIfAbsent(lane.doing(), any -> new ArrayList<>())
                             .add(label)));
             byStep.forEach((step, labels) -> say(String.join(", ", labels) + ": "
                     + (step.length() > Table.WIDTH && lastSteps.contains(step)
@@ -210,7 +224,7 @@ final class TrialProgress implements TrialDisplay {
     private List<String> wrapped(String label, int columns) {
         Row row = requireNonNull(rows.get(label));
         int margin = rows.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
-        String text = row.lane().map(lane -> lane.doing).orElse(row.text()).replace('\n', ' ');
+        String text = row.lane().map(Steps::doing).orElse(row.text()).replace('\n', ' ');
         int width = Math.max(1, columns - margin - 1);
         // The board does not wrap by itself, so a word that is wider must be broken.
         String breakable = VisibleText.of(text).replaceAll("\\S{" + width + "}(?=\\S)", "$0 ");

@@ -45,6 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -121,7 +122,7 @@ public final class Pipeline implements AutoCloseable {
         JobResults results = new JobResults(list, false);
         ReadJob job = readOne();
         Instant began = host.clock().instant();
-        TrialOutcome outcome = fitAndRun(job, false, tell);
+        TrialOutcome outcome = fitAndRun(job, List.of(), TrialRunner::withoutNeedlessRepeats, tell);
         results.tried(job, outcome, Duration.between(began, host.clock().instant()));
         return results;
     }
@@ -179,10 +180,17 @@ public final class Pipeline implements AutoCloseable {
 
     public Mending mendOne() {
         ReadJob job = readOne();
-        return new Mending(job.request(), copy -> fitAndRun(job.with(copy), true, any -> {}));
+        return new Mending(
+                job.request(),
+                copy -> fitAndRun(
+                        job.with(copy),
+                        List.of("--fix"),
+                        runner -> copy.equals(job.request()) ? runner : runner.withoutNews(),
+                        any -> {}));
     }
 
-    private TrialOutcome fitAndRun(ReadJob job, boolean isForFix, Consumer<TrialOutcome> tell) {
+    private TrialOutcome fitAndRun(
+            ReadJob job, List<String> moreWords, UnaryOperator<TrialRunner> adjust, Consumer<TrialOutcome> tell) {
         CommandReport runs = beginReport();
         job.cluster().requireNodes(job.request().selection());
         FittedJob fitted;
@@ -193,7 +201,7 @@ public final class Pipeline implements AutoCloseable {
                 tell.accept(refusal.get());
                 return refusal.get();
             }
-            fitted = fit(job, parsed, isForFix ? List.of("--fix") : List.of());
+            fitted = fit(job, parsed, moreWords);
         } catch (RuntimeException e) {
             boolean isOfCluster = job.cluster().running().isPresent() && ErrorKind.of(e) != ErrorKind.BUG;
             if (!(e instanceof JobFileException || isOfCluster)) {
@@ -206,8 +214,7 @@ public final class Pipeline implements AutoCloseable {
         job.cluster()
                 .fitting()
                 .announce(fitted.cluster(), job.request().files().get(0).name());
-        TrialRunner runner = new TrialRunner(host, frontend, runs, fitted);
-        return (isForFix ? runner : runner.withoutNeedlessRepeats()).run(tell);
+        return adjust.apply(new TrialRunner(host, frontend, runs, fitted)).run(tell);
     }
 
     /** The outcome of a job that the user's own agents would refuse, which takes no launch. */

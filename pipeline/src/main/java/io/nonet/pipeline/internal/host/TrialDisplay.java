@@ -4,6 +4,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.List;
+import java.util.Optional;
 
 /** Shows how far a trial is. Thread-safe. */
 public interface TrialDisplay {
@@ -13,6 +14,9 @@ public interface TrialDisplay {
     /** That of one cluster. */
     interface Lane {
         void begins(List<Disturbance> round);
+
+        /** What its present wait has last reported as missing; empty if nothing. */
+        Optional<String> waitsFor();
 
         void ends();
     }

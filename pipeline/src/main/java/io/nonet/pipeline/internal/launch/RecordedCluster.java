@@ -3,6 +3,7 @@ package io.nonet.pipeline.internal.launch;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.junit.ClusterRun;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
@@ -22,11 +23,19 @@ final class RecordedCluster implements TrialCluster {
     private final LaunchOrder.Turn turn;
     private final TrialDisplay progress;
     private final TrialDisplay.Lane lane;
+    private final EarlyNews news;
+    private volatile List<Problem> ofStart = List.of();
     private volatile Optional<Ending> verdict = Optional.empty();
 
     /** @param isNew whether it is launched for the trial */
     RecordedCluster(
-            ClusterRun run, boolean isNew, List<Disturbance> share, LaunchOrder.Turn turn, TrialDisplay progress) {
+            ClusterRun run,
+            boolean isNew,
+            List<Disturbance> share,
+            LaunchOrder.Turn turn,
+            TrialDisplay progress,
+            EarlyNews news) {
+        this.news = news;
         this.turn = turn;
         this.isNew = isNew;
         this.run = run;
@@ -60,13 +69,35 @@ final class RecordedCluster implements TrialCluster {
     }
 
     @Override
+    public void hasImages() {
+        news.suspect();
+    }
+
+    @Override
+    public void found(List<Problem> problems) {
+        ofStart = List.copyOf(problems);
+        news.found(problems);
+    }
+
+    /** What keeps the jobs from starting, as far as that is known. */
+    List<Problem> startProblems() {
+        return ofStart;
+    }
+
+    Optional<String> waitsFor() {
+        return lane.waitsFor();
+    }
+
+    @Override
     public void begins(List<Disturbance> round) {
+        ofStart = List.of();
         lane.begins(round);
     }
 
     @Override
     public void tried(Disturbance disturbance, List<JobTried> results) {
         progress.tried(disturbance, results);
+        news.tried(results);
     }
 
     @Override
@@ -78,6 +109,7 @@ final class RecordedCluster implements TrialCluster {
     public void ends(Ending own) {
         verdict = Optional.of(own);
         lane.ends();
+        found(own.problems());
     }
 
     /** On what ran here; empty until that has ended. */

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StockDifference;
@@ -45,6 +46,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs a trial on clusters that it launches or resets, and records a run for each. For one use. */
 public final class TrialRunner {
@@ -64,7 +66,9 @@ public final class TrialRunner {
     private final List<RecordedCluster> clusters = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isTold = new AtomicBoolean();
     private final Semaphore ended = new Semaphore(0);
+    private final EarlyNews news;
     private boolean needsEachResult = true;
+    private boolean tellsNews = true;
 
     /** Prepares a trial that removes the clusters which it launches. */
     public TrialRunner(Host host, Frontend frontend, CommandReport report, FittedJob fitted) {
@@ -97,6 +101,23 @@ public final class TrialRunner {
                 .map(job -> request.withoutSecrets(job.spec().id()))
                 .toList();
         this.progress = frontend.show(request.selection().all(), layout.shares().size());
+        this.news = new EarlyNews(
+                () -> request.suspicions().ofTrial(fitted.parsed().running(request.onlyStarts()), launched),
+                fitted.job().entry().accepted(),
+                host::shown,
+                this::tellNews);
+    }
+
+    private void tellNews(String text) {
+        if (tellsNews) {
+            progress.tell(request.withoutSecrets(text));
+        }
+    }
+
+    /** For a changed copy of a file, whose lines and problems are not those of the user's. */
+    public TrialRunner withoutNews() {
+        tellsNews = false;
+        return this;
     }
 
     /** For a result that is neither compared with another, nor with accepted findings. */
@@ -120,6 +141,7 @@ public final class TrialRunner {
                 .calledFor()
                 .forEach((one, reason) ->
                         host.say(request.withoutSecrets("  with " + one.label() + ", since " + reason)));
+        news.suspect();
         TrialOutcome outcome =
                 frontend.guard(fitted.job().cluster().usersOwn(), () -> tellSoFar(tell), () -> runAndClose(tell));
         return outcome.withPage(Pages.ofRun(host, clusters.get(0).folder()));
@@ -127,9 +149,19 @@ public final class TrialRunner {
 
     private void tellSoFar(Consumer<TrialOutcome> tell) {
         progress.end();
-        TrialOutcome found =
-                soFar(ErrorKind.INCONCLUSIVE, "The trial was interrupted. This is what it had found until then.");
-        if (!found.result().disturbances().isEmpty() && !isTold.getAndSet(true)) {
+        List<String> waits = clusters.stream()
+                .flatMap(cluster -> cluster.waitsFor().stream())
+                .map("\nIt was still waiting: "::concat)
+                .distinct()
+                .toList();
+        TrialOutcome found = soFar(
+                ErrorKind.INCONCLUSIVE,
+                "The trial was interrupted. This is what it had found until then." + String.join("", waits));
+        TrialResult result = found.result();
+        boolean knowsNothing = Stream.of(
+                        result.disturbances(), result.diagnosis().problems(), result.warnings(), waits)
+                .allMatch(List::isEmpty);
+        if (!knowsNothing && !isTold.getAndSet(true)) {
             tell.accept(found);
         }
     }
@@ -203,7 +235,7 @@ public final class TrialRunner {
         ClusterRun run = kept.isPresent()
                 ? kept.get().take(shape).begin(name, title, request.seed(), command)
                 : ClusterRun.begin(host.folder(), shape, running, name, title, request.seed(), command);
-        RecordedCluster cluster = new RecordedCluster(run, running.isEmpty(), share, turn, progress);
+        RecordedCluster cluster = new RecordedCluster(run, running.isEmpty(), share, turn, progress, news);
         clusters.add(cluster);
         report.add(run.folder().path());
         clusters.get(0).folder().makeLatest();
@@ -255,7 +287,13 @@ public final class TrialRunner {
                     .map(Step::description)
                     .forEach(warnings::add);
         }
-        return outcome(ending(kind, hidden).result(tried, List.copyOf(warnings)), end(kind));
+        Ending ending = ending(kind, hidden);
+        List<Problem> ofStart = clusters.stream()
+                .flatMap(cluster -> cluster.startProblems().stream())
+                .toList();
+        return outcome(
+                new Ending(ending.verdict(), hidden, ending.type(), ofStart).result(tried, List.copyOf(warnings)),
+                end(kind));
     }
 
     /** The outcome of a trial that has ended with an exception, and has no results. */

@@ -98,6 +98,7 @@ final class ClusterTrial {
             List<AdaptedJob> read = running(parsed);
             request.requireCachesIn(read);
             TrialJobs jobs = TrialJobs.plan(cluster, read);
+            place.hasImages();
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             specs(read).forEach(agenda.differences::addJob);
             // Nothing of a batch job runs between the rounds.

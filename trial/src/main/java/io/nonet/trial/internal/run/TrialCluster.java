@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.trial.Disturbance;
@@ -31,6 +32,12 @@ public interface TrialCluster {
     default boolean takes(Disturbance disturbance) {
         return true;
     }
+
+    /** The jobs are about to start, and the user's engine has pulled their images if it can. */
+    default void hasImages() {}
+
+    /** These keep the jobs from starting for now, in place of those that it was told before. They have no secrets. */
+    default void found(List<Problem> ofStart) {}
 
     /** These disturbances begin, all at once. */
     default void begins(List<Disturbance> round) {}

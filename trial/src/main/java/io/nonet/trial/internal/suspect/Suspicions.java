@@ -2,8 +2,11 @@ package io.nonet.trial.internal.suspect;
 
 import io.nonet.docker.internal.ImageConfig;
 import io.nonet.jobs.internal.image.TaskImages;
+import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.DriverSettings;
+import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Mounts;
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -11,6 +14,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.round.Findings;
@@ -18,6 +22,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,6 +39,35 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
     /** For a usual trial, by the file alone. */
     public static final Suspicions OF_FILE = new Suspicions(Limits.DEFAULT, false, task -> Optional.empty());
 
+    /** Those of jobs that run together, after what a dry run tells as missing. */
+    public List<Finding> ofTrial(List<AdaptedJob> jobs, Topology topology) {
+        List<Finding> found = new ArrayList<>();
+        for (AdaptedJob job : jobs) {
+            List<Finding> missing = new ArrayList<>();
+            for (Obstacle mistake : FileMistakes.of(job.spec(), job.model(), topology)) {
+                Finding finding = FindingType.NOT_STARTED.finding(
+                        Phrases.sentence(mistake.statement()).replace("?.", "?"));
+                missing.add(
+                        mistake.blocks().isEmpty()
+                                ? finding
+                                : Findings.at(mistake.blocks().get(0), finding));
+            }
+            job.missingData()
+                    .forEach(data -> missing.add(
+                            FindingType.NOT_STARTED.finding("Job " + job.spec().id() + " needs " + data + ".")));
+            for (GroupBlock group : job.model().groups()) {
+                DryRunNotes.lookups(group, jobs)
+                        .forEach(note -> missing.add(Findings.at(
+                                group.origin(), FindingType.MISSING_SERVICE.finding(Phrases.sentence(note)))));
+            }
+            found.addAll(withoutSecrets(job, missing));
+            found.addAll(of(job, topology));
+        }
+        found.sort(Comparator.comparing(
+                finding -> !Findings.isAny(finding, FindingType.NOT_STARTED, FindingType.MISSING_SERVICE)));
+        return found;
+    }
+
     /** The worst first, and without secrets. */
     public List<Finding> of(AdaptedJob job, Topology topology) {
         List<Group> groups = Group.allOf(List.of(job.model()), topology).stream()
@@ -45,6 +79,10 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
             found.addAll(ofData(groups));
             groups.forEach(group -> ofRequests(group, groups).ifPresent(found::add));
         }
+        return withoutSecrets(job, found);
+    }
+
+    private static List<Finding> withoutSecrets(AdaptedJob job, List<Finding> found) {
         return found.stream()
                 .map(finding -> new Finding(
                         finding.id(),
