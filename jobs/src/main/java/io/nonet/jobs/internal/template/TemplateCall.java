@@ -3,6 +3,7 @@ package io.nonet.jobs.internal.template;
 import io.nonet.jobs.internal.values.Hidden;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +46,13 @@ public record TemplateCall(
         public boolean isConsul() {
             return name().startsWith("CONSUL");
         }
+    }
+
+    /** Whether it reads a Consul key or a Nomad variable, or tests that one exists. */
+    public boolean readsKeys() {
+        return Set.of(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE)
+                        .contains(source)
+                || function.endsWith("Exists");
     }
 
     public boolean isComputed() {

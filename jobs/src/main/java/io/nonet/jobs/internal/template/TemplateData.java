@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The Consul keys and Nomad variables that templates wait for, each with a value that its template accepts. */
+/** The Consul keys and Nomad variables that templates read, each with a value that its template accepts. */
 public final class TemplateData {
     public static final String PLACEHOLDER = "placeholder";
 
@@ -22,28 +22,44 @@ public final class TemplateData {
 
     private TemplateData() {}
 
-    /** Those with a known path that their template does not test. */
+    /** Those with a known path that their template waits for. */
     public static TemplateData of(List<GoTemplate> templates) {
+        return of(templates, false);
+    }
+
+    /** Those with a known path that a template can do without, since it tests them or lists what there is. */
+    public static TemplateData optionalIn(GoTemplate template) {
+        return of(List.of(template), true);
+    }
+
+    private static TemplateData of(List<GoTemplate> templates, boolean optional) {
         TemplateData data = new TemplateData();
-        templates.forEach(data::add);
+        templates.forEach(template -> data.add(template, optional));
         data.variables.values().stream().filter(Map::isEmpty).forEach(items -> items.put(PLACEHOLDER, PLACEHOLDER));
         return data;
     }
 
-    private void add(GoTemplate template) {
+    /** Its keys, and one below each of its prefixes. */
+    public List<String> allKeys() {
+        return Stream.concat(keys.keySet().stream(), prefixes.values().stream()).toList();
+    }
+
+    private void add(GoTemplate template, boolean optional) {
         Set<String> calls = template.sites.stream()
                 .map(site -> site.function + " " + site.path)
                 .collect(Collectors.toSet());
         for (CallSite site : template.sites) {
-            if (site.path.isEmpty() || site.isComputed() || calls.contains(site.function + "Exists " + site.path)) {
+            boolean isOptional =
+                    site.function.matches("ls|tree|.*Exists") || calls.contains(site.function + "Exists " + site.path);
+            if (site.path.isEmpty() || site.isComputed() || isOptional != optional) {
                 continue;
             }
             String prefix = site.path.endsWith("/") ? site.path : site.path + "/";
             switch (site.function) {
-                case "key" -> keys.merge(site.path, site.value, TemplateData::typed);
-                case "safeLs" -> prefixes.put(prefix, prefix + PLACEHOLDER);
-                case "safeTree" -> prefixes.put(prefix, prefix + PLACEHOLDER + "/" + PLACEHOLDER);
-                case "nomadVar" -> {
+                case "key", "keyExists" -> keys.merge(site.path, site.value, TemplateData::typed);
+                case "ls", "safeLs" -> prefixes.put(prefix, prefix + PLACEHOLDER);
+                case "tree", "safeTree" -> prefixes.put(prefix, prefix + PLACEHOLDER + "/" + PLACEHOLDER);
+                case "nomadVar", "nomadVarExists" -> {
                     Map<String, String> items = variables.computeIfAbsent(site.path, path -> new TreeMap<>());
                     // The variable may have got where its fields cannot be followed, such as into a named template.
                     Stream.of(site.items, template.otherFields)

@@ -79,6 +79,17 @@ class GoTemplateTest {
     }
 
     @Test
+    void knowsTheKeysThatATemplateCanDoWithout() {
+        TemplateData data = TemplateData.optionalIn(read("""
+                {{ key "needed" }}{{ if keyExists "n" }}{{ key "n" | parseInt }}{{ end }}{{ keyExists "flag" }}
+                {{ range ls "list" }}{{ end }}{{ if nomadVarExists "v" }}{{ (nomadVar "v").user }}{{ end }}"""));
+
+        assertThat(data.allKeys()).containsExactly("flag", "n", "list/placeholder");
+        assertThat(data.keys).containsEntry("n", "1");
+        assertThat(data.variables).isEqualTo(Map.of("v", Map.of("user", "placeholder")));
+    }
+
+    @Test
     void findsThePathsOfRandomTemplatesAndFixesThoseThatAreNotKnown() {
         Random random = new Random(1);
         for (int round = 0; round < 500; round++) {

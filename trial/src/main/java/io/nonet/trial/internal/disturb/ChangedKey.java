@@ -7,9 +7,11 @@ import io.nonet.client.consul.KeyValues;
 import io.nonet.client.nomad.Variable;
 import io.nonet.client.nomad.VariableStub;
 import io.nonet.client.nomad.Variables;
+import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.jobs.internal.template.TemplateCall.Source;
+import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
@@ -23,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Changes a Consul key or Nomad variable of each template: one, since each further one is more likely to break the application. */
+/** Changes or creates a Consul key or Nomad variable of each template: one, since each further one is more likely to break the application. */
 final class ChangedKey implements Disturber {
     /** Nonet cannot tell which of the keys that fit a computed path an instance reads, so it changes all, up to this number. */
     private static final int MOST_COMPUTED = 20;
@@ -40,7 +42,7 @@ final class ChangedKey implements Disturber {
 
     @Override
     public Optional<Occasion> occasion(Group group, List<Group> all) {
-        return Occasion.ofTemplate(group, template -> !reads(template).isEmpty(), "reads a key or a variable")
+        return Occasion.ofTemplate(group, ChangedKey::hasKeys, "reads a key or a variable")
                 .map(Occasion::toRun);
     }
 
@@ -57,13 +59,55 @@ final class ChangedKey implements Disturber {
                     changeKey(values, stage.cluster.consul().kv(), call);
                 }
             }
+            if (!values.affects(template)) {
+                createOptional(values, template, stage.cluster);
+            }
         }
         values.await();
     }
 
+    /** Creates a key or variable that a template has done without so far. */
+    private static void createOptional(ChangedValues values, LiveTemplate template, Cluster cluster) {
+        TemplateData optional =
+                TemplateData.optionalIn(template.block().content().get());
+        if (cluster.topology().hasConsul()) {
+            KeyValues keys = cluster.consul().kv();
+            for (String key : optional.allKeys()) {
+                if (keys.get(key).isEmpty()) {
+                    values.write(
+                            "the key " + key,
+                            optionalUsers(values, data -> data.allKeys().contains(key)),
+                            () -> keys.put(key, optional.keys.getOrDefault(key, TemplateData.PLACEHOLDER)),
+                            () -> keys.delete(key));
+                    return;
+                }
+            }
+        }
+        Variables variables = template.job().running.nomad().variables();
+        optional.variables.forEach((path, items) -> {
+            if (!values.affects(template) && variables.read(path).isEmpty()) {
+                values.write(
+                        "the variable " + path,
+                        optionalUsers(values, data -> data.variables.containsKey(path)),
+                        () -> variables.put(path, items),
+                        () -> variables.delete(path));
+            }
+        });
+    }
+
+    private static List<LiveTemplate> optionalUsers(ChangedValues values, Predicate<TemplateData> which) {
+        return values.templates.stream()
+                .filter(template -> which.test(
+                        TemplateData.optionalIn(template.block().content().get())))
+                .toList();
+    }
+
     private static boolean readsKeys(Group group) {
-        return group.block().templates().stream()
-                .anyMatch(template -> !reads(template).isEmpty());
+        return group.block().templates().stream().anyMatch(ChangedKey::hasKeys);
+    }
+
+    private static boolean hasKeys(TemplateBlock template) {
+        return template.calls().stream().anyMatch(TemplateCall::readsKeys);
     }
 
     /** Those with a fixed path come first. */

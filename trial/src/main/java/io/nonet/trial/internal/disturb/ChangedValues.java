@@ -49,18 +49,24 @@ final class ChangedValues {
      * @param users the templates that read it
      */
     void change(String what, String old, List<LiveTemplate> users, Consumer<String> write) {
-        // A second change could undo the first.
-        if (!changed.add(what)) {
-            return;
-        }
+
         Timeline timeline = stage.cluster.timeline();
         String value = other(old);
         if (!timeline.redaction().apply(old).equals(old)) {
             timeline.keepSecret(List.of(value));
         }
+        write(what, users, () -> write.accept(value), () -> write.accept(old));
+    }
+
+    /** The same for any change. */
+    void write(String what, List<LiveTemplate> users, Runnable change, Runnable undo) {
+        // A second change could undo the first.
+        if (!changed.add(what)) {
+            return;
+        }
         users.forEach(one -> affected.computeIfAbsent(one, LiveTemplate::rendered));
-        stage.story.step("change " + what, () -> write.accept(value));
-        stage.undoAfterVerdict(() -> write.accept(old));
+        stage.story.step("change " + what, change::run);
+        stage.undoAfterVerdict(undo);
         stage.notes.tookEffect(what + " was changed");
         users.forEach(one -> stage.notes.saw(one.job(), new Changed(what)));
     }

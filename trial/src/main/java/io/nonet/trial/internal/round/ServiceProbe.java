@@ -108,6 +108,7 @@ public record ServiceProbe(
      * @param path for gRPC the service whose health is asked; empty for the whole server
      * @param port a label or a number; empty for the service's own port
      * @param serverName for TLS; empty for none
+     * @param isGuessed whether nothing says that the service has this path, or shows it without credentials
      */
     public record Call(
             Protocol protocol,
@@ -117,8 +118,26 @@ public record ServiceProbe(
             Hidden<String> body,
             Hidden<Map<String, List<String>>> headers,
             String port,
-            String serverName) {
+            String serverName,
+            boolean isGuessed) {
         static final Call CONNECTION = connection(Map.of(), "");
+
+        public Call(
+                Protocol protocol,
+                boolean tls,
+                String method,
+                String path,
+                Hidden<String> body,
+                Hidden<Map<String, List<String>>> headers,
+                String port,
+                String serverName) {
+            this(protocol, tls, method, path, body, headers, port, serverName, false);
+        }
+
+        /** Whether a response with this HTTP status is good. */
+        public boolean accepts(int status) {
+            return status < (isGuessed ? 500 : 400);
+        }
 
         private static Call connection(Map<String, List<String>> headers, String port) {
             return new Call(Protocol.TCP, false, "", "", Hidden.of(""), Hidden.of(headers), port, "");
@@ -201,7 +220,7 @@ public record ServiceProbe(
         public String toString() {
             String how = (tls ? " over TLS" : "") + (port.isEmpty() ? "" : " at port " + port);
             return switch (protocol) {
-                case HTTP -> method + " " + path + how;
+                case HTTP -> method + " " + path + how + (isGuessed ? " (any status below 500)" : "");
                 case GRPC -> "the gRPC health check" + how;
                 case TCP -> "only TCP connections" + how;
                 case WRITES -> method + " writes";

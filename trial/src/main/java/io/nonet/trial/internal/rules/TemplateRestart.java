@@ -3,6 +3,7 @@ package io.nonet.trial.internal.rules;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.jobs.internal.template.TemplateCall.Source;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.TemplateAdvice;
@@ -76,8 +77,6 @@ final class TemplateRestart implements Rule<TaskFacts> {
         if (template.calls().isEmpty()) {
             return template.differsEachTime();
         }
-        return template.isEnvironment()
-                && template.calls()
-                        .equals(template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE));
+        return template.isEnvironment() && template.calls().stream().allMatch(TemplateCall::readsKeys);
     }
 }

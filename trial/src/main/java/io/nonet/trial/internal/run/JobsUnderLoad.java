@@ -102,11 +102,12 @@ final class JobsUnderLoad {
 
             Disks disks = new Disks(cluster, jobs, request.looksAtFiles() && !jobs.areBatchJobs());
             Duration timeout = request.limits().requestTimeout();
+            List<ServiceProbe> routed = request.through().isPresent()
+                    ? clients.through(request.through().get(), probes, timeout)
+                    : probes;
             Limits limits = request.limits()
                     .withRequestTimeout(clients.start(
-                            request.through().isPresent()
-                                    ? clients.through(request.through().get(), probes, timeout)
-                                    : probes,
+                            clients.withTaggedRequests(routed, timeout),
                             request.hasRequestTimeout() ? Optional.of(timeout) : Optional.empty()));
             clients.pastTheBalancer()
                     .forEach(service -> agenda.notDone(

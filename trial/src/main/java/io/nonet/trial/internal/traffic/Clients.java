@@ -414,6 +414,24 @@ public final class Clients implements AutoCloseable {
         return probes.stream().map(probe -> routed.getOrDefault(probe, probe)).toList();
     }
 
+    /** The probes, with a request in place of mere connections for each service that speaks HTTP by its tags, and answers it. */
+    public List<ServiceProbe> withTaggedRequests(List<ServiceProbe> probes, Duration timeout) {
+        Map<ServiceProbe, ServiceProbe> tagged = new LinkedHashMap<>();
+        probes.forEach(probe -> TaggedRequest.inPlaceOf(probe).ifPresent(request -> tagged.put(probe, request)));
+        if (tagged.isEmpty()) {
+            return probes;
+        }
+        awaitFirstAnswers("the services with tags for HTTP answer", List.copyOf(tagged.values()), timeout)
+                .forEach((request, error) -> {
+                    tagged.values().remove(request);
+                    new Story(cluster.timeline())
+                            .warn("Service " + request.service() + " has tags for HTTP, but GET "
+                                    + request.call().path() + " failed: " + error
+                                    + ". Give it a --request that succeeds.");
+                });
+        return probes.stream().map(probe -> tagged.getOrDefault(probe, probe)).toList();
+    }
+
     /** How many requests each address and port has got so far, from the clients or through the balancer. */
     public Map<String, Long> requestsByAddress() {
         return Stream.concat(

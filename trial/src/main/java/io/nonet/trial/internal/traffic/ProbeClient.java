@@ -215,7 +215,7 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
             String body = response.peekBody(LONGEST_BODY).string();
             // An answer that breaks off is a failure.
             response.body().byteStream().transferTo(OutputStream.nullOutputStream());
-            if (response.code() >= 400 || (response.isRedirect() && redirects == 0)) {
+            if (!call.accepts(response.code()) || (response.isRedirect() && redirects == 0)) {
                 throw new BadAnswer(response.code()
                         + balancer.filter(one -> isOwnError(one, response.code(), body))
                                 .map(one -> " of " + one.label())
