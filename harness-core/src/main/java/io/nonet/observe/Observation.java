@@ -710,6 +710,7 @@ public sealed interface Observation {
          * @param singles how each group with a single instance fared
          * @param conditions empty in runs of earlier releases
          * @param claims those that the job makes, in the order of their constants; none in runs of earlier releases
+         * @param leftOut the entries of {@code notChecked} for disturbances that may harm the job and were not chosen, by their labels
          */
         public record Details(
                 String job,
@@ -719,8 +720,10 @@ public sealed interface Observation {
                 List<Finding> findings,
                 List<Single> singles,
                 Optional<Conditions> conditions,
-                @JsonSetter(nulls = Nulls.AS_EMPTY) List<Claim> claims) {
+                @JsonSetter(nulls = Nulls.AS_EMPTY) List<Claim> claims,
+                @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> leftOut) {
             public Details {
+                leftOut = Collections.unmodifiableMap(new LinkedHashMap<>(leftOut));
                 claims = List.copyOf(claims);
                 requireNonNull(conditions, "conditions");
                 requireNonNull(job, "job");
@@ -750,6 +753,18 @@ public sealed interface Observation {
                     List<Single> singles,
                     Optional<Conditions> conditions) {
                 this(job, file, asked, notChecked, findings, singles, conditions, List.of());
+            }
+
+            public Details(
+                    String job,
+                    String file,
+                    List<String> asked,
+                    List<String> notChecked,
+                    List<Finding> findings,
+                    List<Single> singles,
+                    Optional<Conditions> conditions,
+                    List<Claim> claims) {
+                this(job, file, asked, notChecked, findings, singles, conditions, claims, Map.of());
             }
         }
 

@@ -6,6 +6,7 @@ import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Claim;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
@@ -18,7 +19,6 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.run.FileChoice;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -129,14 +129,16 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     /** The disturbances that were left out share a line. */
     private List<String> briefGaps() {
         List<String> gaps = new ArrayList<>(OutcomeWords.notChecked(outcome));
-        List<String> leftOut = new ArrayList<>();
-        for (Disturbance one : Disturbance.values()) {
-            if (gaps.removeIf(gap -> gap.endsWith(FileChoice.howToTry(one)))) {
-                leftOut.add(one.label());
-            }
-        }
-        if (!leftOut.isEmpty()) {
-            gaps.add("other disturbances that may harm it (--against " + String.join(",", leftOut) + ")");
+        Map<String, String> leftOut = new LinkedHashMap<>();
+        outcome.result()
+                .disturbances()
+                .forEach(one -> one.details().map(Details::leftOut).ifPresent(leftOut::putAll));
+        if (gaps.removeAll(leftOut.values())) {
+            String labels = Stream.of(Disturbance.values())
+                    .map(Disturbance::label)
+                    .filter(leftOut::containsKey)
+                    .collect(Collectors.joining(","));
+            gaps.add("other disturbances that may harm it (--against " + labels + ")");
         }
         return gaps.stream().map("Not checked: "::concat).toList();
     }

@@ -188,6 +188,19 @@ class TryOutputTest {
     }
 
     @Test
+    void anotherReasonOfTheSameTypeIsToldToo() {
+        Finding lost = FindingType.RUN_POLICY.finding("no further attempt");
+        Finding repeated = FindingType.RUN_POLICY.finding("replaced anyway");
+
+        assertThat(String.join(
+                        "\n",
+                        lines(result(List.of(
+                                with("killed-task", Verdict.FAILED, lost),
+                                with("lost-client", Verdict.FAILED, repeated))))))
+                .contains(lost.text(), repeated.text());
+    }
+
+    @Test
     void theSameCauseInAnotherTaskIsToldToo() {
         Finding app = Findings.at(new Origin("", "web.nomad", 5), FindingType.TASK_ENDED.finding("the app's end"));
         Finding proxy = Findings.at(new Origin("", "web.nomad", 9), FindingType.TASK_ENDED.finding("the proxy's end"));

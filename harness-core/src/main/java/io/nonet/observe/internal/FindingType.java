@@ -322,6 +322,11 @@ public enum FindingType {
             Accept.NO,
             "A new instance counted as healthy before it could answer.",
             "Let the check ask what callers ask, on the same port."),
+    MISSING_CHECK(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A service has no `check`, so a new instance was listed as soon as its task had started, before it could answer.",
+            "Give the service a `check` that asks what callers ask, on the same port."),
     GROUPS_UPDATED_TOGETHER(
             Gravity.CAUSE,
             Accept.NO,
@@ -485,7 +490,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "The group stopped answering while a service that it calls was slow or gone.",
-            "Give its calls a shorter time-out than its own callers have. Keep that service out of its health"
+            "Give its calls a shorter time-out than its own callers have. Keep that service out of any health"
                     + " check."),
     CUT_OFF(
             Gravity.CAUSE,

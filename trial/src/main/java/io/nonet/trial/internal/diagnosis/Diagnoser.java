@@ -2,6 +2,7 @@ package io.nonet.trial.internal.diagnosis;
 
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -85,7 +85,8 @@ public final class Diagnoser {
 
     private static Problem problem(List<Occurrence> occurrences) {
         Occurrence worst = occurrences.get(0);
-        List<Finding> causes = causes(occurrences);
+        // What only adds to the downtime of a single instance stays among the details.
+        List<Finding> causes = worst.severity() == Severity.SINGLE_DOWNTIME ? List.of() : causes(occurrences);
         List<Advice> changes = firstOfEach(occurrences.stream().flatMap(one -> one.advice().stream()), Advice::lines);
         // A cause knows the place and the remedy better than a failure.
         List<Finding> findings =
@@ -104,17 +105,16 @@ public final class Diagnoser {
                         .flatMap(finding -> finding.location().stream())
                         .findFirst(),
                 changes,
-                needsMoreThan(changes, causes) ? remedy(findings) : Optional.empty());
+                needsMoreThan(changes, causes) ? remedy(findings).or(() -> acceptance(worst)) : Optional.empty());
     }
 
     /** Each in the words of the worst round that has it. The root causes come first. */
     private static List<Finding> causes(List<Occurrence> occurrences) {
         List<Finding> causes = new ArrayList<>();
         for (Occurrence one : occurrences) {
-            Set<List<?>> known = causes.stream().map(Occurrence::identity).collect(Collectors.toSet());
-            one.causes().stream()
-                    .filter(cause -> !known.contains(Occurrence.identity(cause)))
-                    .forEach(causes::add);
+            causes.addAll(one.causes().stream()
+                    .filter(cause -> !Occurrence.isAmong(cause, causes))
+                    .toList());
         }
         causes.sort(Comparator.comparing(Diagnoser::isSymptom));
         return causes;
@@ -136,6 +136,16 @@ public final class Diagnoser {
         return findings.stream()
                 .flatMap(finding -> FindingType.of(finding.id()).flatMap(FindingType::specificRemedy).stream())
                 .findFirst();
+    }
+
+    /** An outage with a cause should be fixed, and not accepted. */
+    private static Optional<String> acceptance(Occurrence worst) {
+        boolean isBareOutage = worst.severity() == Severity.AVOIDABLE_OUTAGE
+                && worst.causes().isEmpty()
+                && worst.findings().stream().allMatch(FindingType.OUTAGE::matches);
+        return isBareOutage
+                ? Optional.of("If an outage this long is acceptable, say so with --max-outage.")
+                : Optional.empty();
     }
 
     private static List<Advice> otherChanges(List<JobTried> standing, List<Occurrence> occurrences) {

@@ -6,9 +6,12 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.round.Findings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,6 +28,8 @@ record Occurrence(
         JobTried result, Severity severity, List<Finding> findings, List<Finding> causes, List<Advice> advice) {
     static final Comparator<Occurrence> WORST_FIRST = Comparator.comparing(Occurrence::severity)
             .thenComparing(Occurrence::isUnexplained)
+            // Its lines are those of the old file, which nobody changes any more.
+            .thenComparing(one -> one.result().disturbance().equals(Disturbance.ROLLBACK.label()))
             .thenComparing(
                     one -> one.result().longestSilence().orElse(Duration.ZERO).negated());
 
@@ -36,28 +41,48 @@ record Occurrence(
         return result.details().stream().flatMap(details -> details.singles().stream());
     }
 
-    /** What a finding has in common with the same one in another round, whose instances, counts and times differ. */
-    static List<?> identity(Finding finding) {
-        return List.of(finding.id(), finding.subject(), finding.location());
+    /** The longest of a single instance; empty if the job has none. */
+    static Optional<Duration> downtime(JobTried result) {
+        return singles(result).map(Single::downFor).max(Comparator.naturalOrder());
     }
 
     /** Whether the two are of one problem. */
     boolean isLike(Occurrence other) {
-        return job(result).equals(job(other.result)) && !Collections.disjoint(explanations(), other.explanations());
+        Finding first = findings.get(0);
+        if (!job(result).equals(job(other.result))) {
+            return false;
+        } else if (severity == Severity.SINGLE_DOWNTIME || other.severity == Severity.SINGLE_DOWNTIME) {
+            return severity == other.severity;
+        } else if (severity == Severity.LOSES_DATA || other.severity == Severity.LOSES_DATA) {
+            return severity == other.severity && areOfOneBlock(first, other.findings.get(0));
+        } else if (!causes.isEmpty() || !other.causes.isEmpty()) {
+            return causes.stream().anyMatch(cause -> isAmong(cause, other.causes));
+        } else if (!advice.isEmpty() || !other.advice.isEmpty()) {
+            return !Collections.disjoint(advisedLines(), other.advisedLines());
+        }
+        return isAmong(first, other.findings.subList(0, 1));
     }
 
-    private List<?> explanations() {
-        Finding first = findings.get(0);
-        if (severity == Severity.SINGLE_DOWNTIME) {
-            return List.of(severity);
-        } else if (severity == Severity.LOSES_DATA) {
-            return List.of(List.of(severity, first.subject(), first.location()));
-        } else if (!causes.isEmpty()) {
-            return causes.stream().map(Occurrence::identity).toList();
-        } else if (!advice.isEmpty()) {
-            return advice.stream().map(Advice::lines).toList();
-        }
-        return List.of(identity(first));
+    /** Whether another round has the same finding, although its instances, counts and times differ. */
+    static boolean isAmong(Finding finding, List<Finding> others) {
+        // One group can have several of these, and their texts tell only of its settings.
+        boolean hasVariants = Findings.isAny(finding, FindingType.RUN_POLICY, FindingType.WAITS_FOR_DEPENDENCY);
+        return others.stream()
+                .anyMatch(other -> hasVariants
+                        ? other.equals(finding)
+                        : other.id().equals(finding.id()) && areOfOneBlock(finding, other));
+    }
+
+    /** The line tells two templates of a task apart. But in a job's old version the same block has another line. */
+    private static boolean areOfOneBlock(Finding one, Finding other) {
+        boolean areInOneFile =
+                one.location().map(Location::file).equals(other.location().map(Location::file));
+        return one.subject().equals(other.subject())
+                && (!areInOneFile || one.location().equals(other.location()));
+    }
+
+    private List<String> advisedLines() {
+        return advice.stream().map(Advice::lines).toList();
     }
 
     private boolean isUnexplained() {
@@ -68,9 +93,9 @@ record Occurrence(
         return new Evidence(
                 result.disturbance(),
                 findings,
-                Stream.concat(causes.stream(), result.findings().stream().filter(this::isExplainedBy))
+                Stream.concat(result.findings().stream().filter(this::isExplainedBy), causes.stream())
                         .toList(),
-                singles(result).map(Single::downFor).max(Comparator.naturalOrder()),
+                downtime(result),
                 Optional.empty());
     }
 

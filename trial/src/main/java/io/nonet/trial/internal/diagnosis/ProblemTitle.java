@@ -82,6 +82,7 @@ final class ProblemTitle {
             case ADDRESS_IN_ENV -> "an address in an env template restarts it";
             case STALE_TEMPLATE -> "it keeps using old addresses";
             case EARLY_CHECK -> "its check passes before it is ready";
+            case MISSING_CHECK -> "it has no health check, and gets requests before it is ready";
             case GROUPS_UPDATED_TOGETHER -> "all its groups are updated at once";
             case SPLIT_BRAIN -> "an isolated member accepts writes";
             case ONE_WRITER -> "it depends on one primary";

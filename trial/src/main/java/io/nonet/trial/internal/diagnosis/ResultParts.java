@@ -9,6 +9,7 @@ import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.FindingType.Gravity;
 import io.nonet.trial.internal.round.Findings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +85,7 @@ final class ResultParts {
         if (failures.stream().anyMatch(one -> FindingType.gravityOf(one) == Gravity.LASTING)
                 && !FindingType.STALE_REGISTRATION.isIn(result)) {
             add(Severity.NEVER_RECOVERS, any -> true, Set.of());
-        } else if (causes.isEmpty()) {
+        } else if (causes.stream().allMatch(this::onlyAddsToDowntime)) {
             add(Severity.SINGLE_DOWNTIME, this::isDowntime, SHORTEN_DOWNTIME);
         }
         add(Severity.AVOIDABLE_OUTAGE, any -> true, Set.of());
@@ -108,6 +109,13 @@ final class ResultParts {
     private static boolean isShortOutage(Finding failure) {
         return FindingType.OUTAGE.matches(failure)
                 && failure.duration().filter(time -> time.toSeconds() < 15).isPresent();
+    }
+
+    /** A single instance that is listed a moment too early would be down for most of that time anyway. */
+    private boolean onlyAddsToDowntime(Finding cause) {
+        Duration half = Occurrence.downtime(result).orElse(Duration.ZERO).dividedBy(2);
+        return Findings.isAny(cause, FindingType.EARLY_CHECK, FindingType.MISSING_CHECK)
+                && cause.duration().filter(time -> time.compareTo(half) < 0).isPresent();
     }
 
     private boolean isDowntime(Finding failure) {

@@ -104,7 +104,8 @@ public final class StandingAdvice {
                 && FindingType.SINGLE_DOWNTIME.isIn(result)
                 && ResultParts.of(result, any -> true).stream()
                         .anyMatch(part -> part.severity() == Severity.AVOIDABLE_OUTAGE
-                                && !part.causes().isEmpty());
+                                && !part.causes().isEmpty()
+                                && part.advice().contains(advice));
     }
 
     /** A user who limits the downtime of a single instance needs the timers, and such a result lacks this note. */

@@ -76,6 +76,10 @@ public final class ServiceFacts implements Located {
     }
 
     /** In this job's file. A probe may also have the blocks of other jobs and versions. */
+    public boolean hasCheck() {
+        return probe.registrations().stream().anyMatch(block -> !block.checks().isEmpty());
+    }
+
     @Override
     public Origin origin() {
         return job.groups().stream()

@@ -25,7 +25,7 @@ public record BadRelease(
     public enum Defect {
         NEVER_STARTS("never starts"),
         NEVER_PASSES("starts, and never answers"),
-        DIES("dies " + LIFETIME.toSeconds() + " s after it has passed its checks");
+        DIES("dies " + LIFETIME.toSeconds() + " s after it has become ready");
 
         private final String words;
 

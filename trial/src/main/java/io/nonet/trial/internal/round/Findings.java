@@ -25,14 +25,17 @@ public final class Findings {
 
     /** The same, and about that block if it is in one of these groups of a job. */
     public static Finding at(List<Group> groups, Origin block, Finding finding) {
+        if (finding.location().isPresent() || finding.subject().isPresent()) {
+            return finding;
+        }
         return new Finding(
                 finding.id(),
                 finding.kind(),
                 finding.text(),
                 finding.duration(),
                 finding.call(),
-                finding.location().or(() -> location(block)),
-                finding.subject().or(() -> subject(groups, block)));
+                location(block),
+                subject(groups, block));
     }
 
     /** The group, task and service that a block is, or lies in; empty if it is in none of these groups of a job. */

@@ -26,9 +26,6 @@ public record Limits(
     public static final Limits DEFAULT =
             new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), false, false);
 
-    /** Ends the text of an outage for which the user has set no limit. */
-    public static final String OFFER = "; say with --max-outage if that is acceptable";
-
     private static final Duration FOR_A_BUSY_MACHINE = Duration.ofSeconds(2);
 
     public Limits {
@@ -84,11 +81,11 @@ public record Limits(
         return maxOutage.isPresent() && isTooLong(outage);
     }
 
-    /** The end of a sentence about an outage that was too long. */
+    /** The end of a sentence about an outage that was too long; empty if the user has set no limit. */
     public String tooLong() {
         return maxOutage
                 .map(limit -> "; --max-outage is " + Phrases.seconds(limit))
-                .orElse(OFFER);
+                .orElse("");
     }
 
     /** How long to wait for something that usually takes at most this time, if the user accepts outages. */

@@ -14,6 +14,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Sighting.Conduct;
+import java.util.List;
 import java.util.Optional;
 
 /** A group must go on answering while its calls to a service are broken, and so must the groups that call it. */
@@ -51,7 +52,9 @@ final class DependencyFailure implements Rule<SightingFacts> {
         if (first.unanswered() > 0) {
             String cause = first.wasUnlisted()
                     ? "No instance of " + group + " stayed healthy without " + service
-                            + ". Let its check ask only for the instance itself."
+                            + (group.checks().isEmpty()
+                                    ? ". Let it keep running while that is away."
+                                    : ". Let its check ask only for the instance itself.")
                     : "Give the calls of " + group + " to " + service
                             + " a time-out that, with all retries, is shorter than the "
                             + Phrases.seconds(calls.round().limits().requestTimeout())
@@ -71,12 +74,12 @@ final class DependencyFailure implements Rule<SightingFacts> {
                 .map(ServiceBlock::name)
                 .findFirst()
                 .orElse(caller.job() + "/" + caller.name());
-        return new Finding(
+        Finding withCall = new Finding(
                 finding.id(),
                 finding.kind(),
                 finding.text(),
                 finding.duration(),
-                Optional.of(new JobTried.Call(name, service)),
-                Findings.location(caller.origin()));
+                Optional.of(new JobTried.Call(name, service)));
+        return Findings.at(List.of(caller), caller.origin(), withCall);
     }
 }

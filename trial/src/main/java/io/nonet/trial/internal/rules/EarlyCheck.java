@@ -2,9 +2,11 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.EARLY_CHECK;
 
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Phrases;
+import java.time.Duration;
 
 /** A new instance was listed as healthy before it could answer. */
 final class EarlyCheck implements Rule<GroupFacts> {
@@ -13,12 +15,17 @@ final class EarlyCheck implements Rule<GroupFacts> {
         for (ServiceFacts service : facts.services) {
             if (facts.hasSuffered() && service.isBack() && service.unready.isPresent()) {
                 String name = service.probe.service();
-                boolean hasCheck = service.probe.registrations().stream()
-                        .anyMatch(block -> !block.checks().isEmpty());
-                String text = (hasCheck ? "The check of service " + name + " passed" : "Nomad listed service " + name)
-                        + " before a new instance was ready: it failed requests for "
-                        + Phrases.seconds(service.unready.get()) + ". Let a check ask what callers ask, at their port.";
-                report.add(EARLY_CHECK, text);
+                Duration time = service.unready.get();
+                String early =
+                        " before a new instance was ready: it failed requests for " + Phrases.seconds(time) + ".";
+                report.add(
+                        service.hasCheck()
+                                ? EARLY_CHECK.finding(
+                                        "The check of service " + name + " passed" + early
+                                                + " Let a check ask what callers ask, at their port.",
+                                        time)
+                                : FindingType.MISSING_CHECK.finding(
+                                        "Service " + name + " has no check, so Nomad listed it" + early, time));
             }
         }
     }

@@ -8,7 +8,7 @@ import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 
-/** A task was killed while it shut down, and its replacement has crashed. */
+/** A task was killed while it shut down, and its replacement has crashed. It must follow {@link TaskEnded}, which finds the crash. */
 final class KilledInShutdown implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

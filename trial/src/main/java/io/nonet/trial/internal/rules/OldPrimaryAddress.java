@@ -2,7 +2,7 @@ package io.nonet.trial.internal.rules;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 
-/** A replica that has stopped copying may have the old address of its primary from a template. */
+/** A replica that has stopped copying may have the old address of its primary from a template. It must follow {@link StaleReplica}. */
 final class OldPrimaryAddress implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

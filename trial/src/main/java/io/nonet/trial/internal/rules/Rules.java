@@ -101,6 +101,7 @@ public final class Rules {
 
     private static final Rule<GroupFacts> CAUSES = all(
             each(group -> List.of(group.tasks), TASK_CAUSES),
+            // After TaskEnded.
             new KilledInShutdown(),
             new StoppedOnReconnect(),
             new StaleRegistration(),
@@ -116,10 +117,12 @@ public final class Rules {
             each(
                     StoreFacts::of,
                     all(new StaleReplica(), new VolumeUsedTwice(), new SplitBrain(), new OneWriter(), new NoQuorum())),
+            // After StaleReplica.
             new OldPrimaryAddress(),
             new StoppedFirst(),
             new CutOff(),
             new NoLastingStorage(),
+            // These two hold only if no rule above has found a cause.
             new UnsavedWrites(),
             new WeakCheck());
 

@@ -6,7 +6,10 @@ import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 
-/** Records were lost, no file was, and no other cause is known. A group that calls others may have passed its records on. */
+/**
+ * Records were lost, no file was, and no other cause is known. So it must follow the other causes of a loss in {@link Rules}. A group that
+ * calls others may have passed its records on.
+ */
 final class UnsavedWrites implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

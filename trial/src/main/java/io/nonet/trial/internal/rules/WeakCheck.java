@@ -2,9 +2,14 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.EARLY_CHECK;
 
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.facts.ServiceFacts;
 
-/** Only the user's check has failed while instances were replaced, and no other cause is known. */
+/**
+ * Only the user's check has failed while instances were replaced, and no other cause is known. So it must follow all other causes in
+ * {@link Rules}.
+ */
 final class WeakCheck implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
@@ -13,11 +18,16 @@ final class WeakCheck implements Rule<GroupFacts> {
                 && facts.data.files.data().isEmpty();
         boolean wasReplaced = facts.impact.stopsInstances() && facts.seen.seen().size() > facts.group.count();
         if (onlyTheCheck && wasReplaced && !facts.services.isEmpty() && !report.hasCause()) {
-            String text = "Nomad took the new instances of service "
-                    + facts.probes().get(0).service()
-                    + " for healthy while your check failed. If their check passed before the service was ready,"
-                    + " let it ask what yours asks.";
-            report.add(EARLY_CHECK, text);
+            ServiceFacts service = facts.services.get(0);
+            String text = "Nomad took the new instances of service " + service.probe.service()
+                    + " for healthy while your check failed.";
+            if (service.hasCheck()) {
+                report.add(
+                        EARLY_CHECK,
+                        text + " If their check passed before the service was ready, let it ask what yours asks.");
+            } else {
+                report.add(FindingType.MISSING_CHECK, text + " The service has no check that could hold them back.");
+            }
         }
     }
 }

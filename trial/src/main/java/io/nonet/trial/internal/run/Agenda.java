@@ -3,11 +3,14 @@ package io.nonet.trial.internal.run;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Predicate;
@@ -23,6 +26,7 @@ final class Agenda {
     private final Queue<Disturbance> waiting;
     private final Set<Disturbance> unfinished = new ConcurrentSkipListSet<>();
     private final Set<String> skipped = new CopyOnWriteArraySet<>();
+    private final Map<String, String> notChosen = new ConcurrentSkipListMap<>();
     private final Set<Finding> notDone = new CopyOnWriteArraySet<>();
 
     Agenda(List<Disturbance> disturbances, List<Disturbance> together) {
@@ -70,6 +74,17 @@ final class Agenda {
     /** Those, in words. */
     List<String> skipped() {
         return List.copyOf(skipped);
+    }
+
+    /** Leaves out one that may harm the jobs, and that the user has not chosen. */
+    void notChosen(Disturbance disturbance, String words) {
+        notChosen.put(disturbance.label(), words);
+        leftOut(words);
+    }
+
+    /** Their words, by their labels. */
+    Map<String, String> notChosen() {
+        return Collections.unmodifiableMap(notChosen);
     }
 
     /** Notes something else that was asked for and is not done. The trial cannot pass then. */

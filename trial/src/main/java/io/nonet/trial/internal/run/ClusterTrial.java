@@ -109,8 +109,8 @@ final class ClusterTrial {
             request.through().ifPresent(balancer -> Edge.requireTags(balancer, probes));
             new FileChoice(jobs.groups(), cluster.topology())
                     .leftOutBy(request.selection().all())
-                    .forEach(words ->
-                            agenda.leftOut(cluster.timeline().redaction().apply(words)));
+                    .forEach((one, words) ->
+                            agenda.notChosen(one, cluster.timeline().redaction().apply(words)));
             Selection own = request.selection().only(place::takes);
             TrialPlan plan = specs(old).equals(specs(read))
                     ? TrialPlan.ofUnchanged(own, cluster.topology(), jobs.groups())

@@ -43,12 +43,12 @@ public final class FileChoice {
     }
 
     /** For "Not checked": each that is not among these, with the option that tries it. */
-    List<String> leftOutBy(Collection<Disturbance> chosen) {
-        return occasions.entrySet().stream()
-                .filter(one -> !chosen.contains(one.getKey()))
-                .map(one ->
-                        one.getKey().label() + ", although " + one.getValue().reason() + howToTry(one.getKey()))
-                .toList();
+    Map<Disturbance, String> leftOutBy(Collection<Disturbance> chosen) {
+        Map<Disturbance, String> lines = new EnumMap<>(Disturbance.class);
+        occasions.forEach((one, occasion) -> lines.put(
+                one, one.label() + ", although " + occasion.reason() + " (nonet try --against " + one.label() + ")"));
+        lines.keySet().removeAll(chosen);
+        return lines;
     }
 
     /** What a trial would run by default and what it would leave out, in notes of a dry run. */
@@ -61,12 +61,7 @@ public final class FileChoice {
                                         + one.getKey().label()
                                         + (withRecovery.contains(one.getKey()) ? "" : " (not with --recovery)")
                                         + ", since " + one.getValue()),
-                        leftOutBy(added.keySet()).stream().map("by default it does not get "::concat))
+                        leftOutBy(added.keySet()).values().stream().map("by default it does not get "::concat))
                 .toList();
-    }
-
-    /** How the line of a disturbance ends that is left out. */
-    public static String howToTry(Disturbance one) {
-        return " (nonet try --against " + one.label() + ")";
     }
 }

@@ -128,7 +128,7 @@ final class ResultLog {
                             .map(one -> completed(
                                     one,
                                     disturbance.label(),
-                                    List.of(),
+                                    agenda,
                                     Optional.of(new JobTried.Conditions(mayFail.apply(one), shape, run, others))))
                             .toList());
         }
@@ -283,20 +283,20 @@ final class ResultLog {
     }
 
     private void publish(JobTried result) {
-        JobTried withoutSecrets = recorder.apply(notCovering(agenda.skipped(), result));
+        JobTried withoutSecrets = recorder.apply(notCovering(agenda, result));
         results.add(withoutSecrets);
         withoutSecrets.findings().stream()
                 .filter(FindingType.DUPLICATE_NAME::matches)
                 .forEach(finding -> story.warn(finding.text()));
     }
 
-    /** The same result, which says that it does not cover these skipped disturbances. */
-    static JobTried notCovering(List<String> skipped, JobTried result) {
-        return completed(result, result.disturbance(), skipped, result.details().flatMap(Details::conditions));
+    /** The same result, which says that it does not cover the skipped disturbances. */
+    static JobTried notCovering(Agenda agenda, JobTried result) {
+        return completed(result, result.disturbance(), agenda, result.details().flatMap(Details::conditions));
     }
 
     private static JobTried completed(
-            JobTried result, String disturbance, List<String> skipped, Optional<JobTried.Conditions> conditions) {
+            JobTried result, String disturbance, Agenda agenda, Optional<JobTried.Conditions> conditions) {
         return new JobTried(
                 disturbance,
                 result.verdict(),
@@ -312,12 +312,13 @@ final class ResultLog {
                                 own.job(),
                                 own.file(),
                                 own.asked(),
-                                Stream.concat(own.notChecked().stream(), skipped.stream())
+                                Stream.concat(own.notChecked().stream(), agenda.skipped().stream())
                                         .distinct()
                                         .toList(),
                                 own.findings(),
                                 own.singles(),
                                 conditions,
-                                own.claims())));
+                                own.claims(),
+                                agenda.notChosen())));
     }
 }

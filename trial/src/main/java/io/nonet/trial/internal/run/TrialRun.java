@@ -177,7 +177,7 @@ public final class TrialRun {
         Waits.requireNotInterrupted();
         Timeline first = parts.get(0).timeline();
         Function<Part, Stream<JobTried>> results =
-                part -> part.results().stream().map(one -> ResultLog.notCovering(agenda.skipped(), one));
+                part -> part.results().stream().map(one -> ResultLog.notCovering(agenda, one));
         Function<Part, Stream<String>> warnings = part -> part.timeline().snapshot().values(Step.class).stream()
                 .filter(Step::isWarning)
                 .map(Step::description);

@@ -49,8 +49,10 @@ class FileChoiceTest {
                 .filteredOn(one -> !Selection.USUAL.all().contains(one))
                 .map(Disturbance::label)
                 .isEqualTo(words(added));
-        assertThat(new FileChoice(Group.allOf(jobs, NINE), NINE).leftOutBy(chosen.all()))
-                .map(line -> line.replaceFirst(".*--against ([a-z-]+).*", "$1"))
+        assertThat(new FileChoice(Group.allOf(jobs, NINE), NINE)
+                        .leftOutBy(chosen.all())
+                        .keySet())
+                .map(Disturbance::label)
                 .isEqualTo(words(leftOut));
     }
 
