@@ -144,6 +144,7 @@
                         <configuration>
                             <includes>
                                 <include>io/nonet/trial/testing/**</include>
+                                <include>**/SavedRounds*</include>
                             </includes>
                         </configuration>
                     </execution>

@@ -44,8 +44,8 @@
 <p>${job.whyNotTried().get()}</p>
 @endif
 <ul class="failures">
-@for(var finding : job.findings())
-<li><strong>${finding.title()}</strong> at ${finding.place().toString()}@if(finding.acceptedBecause().isPresent()), accepted: ${finding.acceptedBecause().get()}@endif<pre>${finding.textWithAdvice()}</pre></li>
+@for(var finding : job.findingsWithoutRepeats())
+<li><strong>${finding.title()}</strong> at ${finding.place().toString()}@if(finding.acceptedBecause().isPresent()), accepted: ${finding.acceptedBecause().get()}@endif<pre>${finding.description()}</pre></li>
 @endfor
 </ul>
 @for(var gap : job.notChecked())

@@ -64,10 +64,12 @@
 <p class="repeat"><span class="label">${run.ending().byHand() ? "Launched with:" : "Run it again:"}</span> <bdi><code id="command">${run.started().command()}</code></bdi> <button type="button" id="copy" hidden>Copy</button></p>
 </header>
 <nav aria-label="Sections">
+@if(!run.diagnosis().problems().isEmpty())<a href="#problems">Problems</a>@endif
 @if(!failures.isEmpty())<a href="#failures">Failures</a>@endif
 <a href="#timeline">Timeline</a> <a href="#clients">Clients</a> @if(!run.commands().isEmpty())<a href="#commands">Commands</a> @endif<a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
 </nav>
 <main>
+@template.problems(run = run)
 @if(!run.tried().isEmpty())
 @template.trial(run = run)
 @endif

@@ -4,15 +4,6 @@
 @import io.nonet.reports.model.TrialClaims
 @import io.nonet.reports.model.Words
 @param RunReport run
-@if(!Survival.advice(run.tried()).isEmpty())
-<section id="advice" aria-labelledby="h-advice">
-<h2 id="h-advice">What to change in the job file</h2>
-@for(var advice : Survival.advice(run.tried()))
-<p><strong>${advice.stanza()}</strong>${Survival.where(advice.location())}: ${advice.why()}</p>
-<pre>${advice.lines()}</pre>
-@endfor
-</section>
-@endif
 <section id="tried" aria-labelledby="h-tried">
 <h2 id="h-tried">Does the job survive?</h2>
 <div class="scroll"><table>

@@ -7,6 +7,7 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.reports.html.Survival;
+import io.nonet.reports.machine.DiagnosisJson;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
@@ -97,14 +98,14 @@ final class DryRunOutput {
                     .addObject()
                     .put("id", suspicion.id())
                     .put("text", suspicion.text())
-                    .setAll(TrialJson.json(suspicion.location())));
+                    .setAll(DiagnosisJson.location(suspicion.location())));
             ArrayNode advice = job.putArray("advice");
             run.advice().forEach(change -> advice.addObject()
                     .put("stanza", change.stanza())
                     .put("why", change.why())
                     .put("lines", change.lines())
                     .put("tried", false)
-                    .setAll(TrialJson.json(change.location())));
+                    .setAll(DiagnosisJson.location(change.location())));
         }
         return json;
     }

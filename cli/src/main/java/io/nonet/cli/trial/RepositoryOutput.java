@@ -6,20 +6,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
-import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.repository.Accepted;
+import io.nonet.reports.machine.DiagnosisJson;
 import io.nonet.reports.model.JobFinding;
-import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
 import io.nonet.reports.model.RepositoryReport;
-import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,22 +71,18 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         List<JobTried> tried = results.trialOf(job.name())
                 .map(trial -> trial.result().disturbances())
                 .orElse(List.of());
-        Diagnosis diagnosis = Diagnoser.of(tried, List.of(), (result, failure) -> shown.stream()
-                .anyMatch(one -> one.step().equals(result.disturbance())
-                        && one.id().equals(failure.id())
-                        && one.text().contains(failure.text())));
-        List<Problem> problems = diagnosis.problems();
+        List<Problem> problems = job.diagnosis().problems();
         if (!problems.isEmpty()) {
             // These places know which lines a change has touched.
             Set<Place> places = new HashSet<>();
             shown.stream()
-                    .filter(one -> one.kind() == Kind.FAILURE && one.isOfDisturbance() && places.add(one.place()))
+                    .filter(one -> one.problem().isPresent() && places.add(one.place()))
                     .forEach(one -> lines.add(heading(one)));
             SingleText.sentences(tried).forEach(text -> lines.addAll(Paragraphs.wrap(text)));
-            lines.addAll(new ProblemText(name -> shown(job, name), isVerbose).lines(diagnosis));
+            lines.addAll(new ProblemText(name -> shown(job, name), isVerbose).lines(job.diagnosis()));
         }
         for (JobFinding finding : shown) {
-            if (problems.isEmpty() || finding.kind() != Kind.FAILURE || !finding.isOfDisturbance()) {
+            if (finding.problem().isEmpty()) {
                 lines.add(heading(finding));
                 finding.text()
                         .lines()
@@ -201,6 +195,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         json.put("name", job.name()).put("status", job.status().word()).put("result", job.result());
         job.files().forEach(json.putArray("files")::add);
         json.put("seconds", job.took().toMillis() / 1e3);
+        json.set("problems", DiagnosisJson.problems(job.diagnosis()));
         ArrayNode findings = json.putArray("findings");
         job.findings().forEach(one -> findings.addObject()
                 .put("id", one.id())

@@ -5,15 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.findings.OutcomeWords;
 import io.nonet.reports.html.Survival;
+import io.nonet.reports.machine.DiagnosisJson;
 import io.nonet.reports.model.TrialClaims;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.run.TrialOutcome;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +26,7 @@ final class TrialJson {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("job", job);
         json.put("survived", (outcome.onlyStarts() && result.survived()) ? null : survived(result.verdict()))
                 .put("result", OutcomeWords.result(outcome));
+        json.set("problems", DiagnosisJson.problems(result.diagnosis()));
         json.put("reason", result.reason());
         Survival.asked(result.disturbances()).forEach(json.putArray("asked")::add);
         addClaims(json, result.disturbances());
@@ -57,7 +56,7 @@ final class TrialJson {
                             .put("file", one.details().map(Details::file).orElse("the job file")),
                     one));
         }
-        add(json.putArray("otherFindings"), result.otherFindings());
+        json.set("otherFindings", DiagnosisJson.findings(result.otherFindings()));
         result.warnings().forEach(json.putArray("warnings")::add);
         outcome.page().ifPresent(path -> json.put("report", path.toString()));
         return json;
@@ -68,41 +67,18 @@ final class TrialJson {
         row.put("reason", one.reason());
         row.put("requests", one.requests().orElse(null));
         row.put("failedRequests", one.failedRequests().orElse(null));
-        row.put("longestSilenceSeconds", seconds(one.longestSilence()));
-        row.put("backAfterSeconds", seconds(one.backAfter()));
+        row.put("longestSilenceSeconds", DiagnosisJson.seconds(one.longestSilence()));
+        row.put("backAfterSeconds", DiagnosisJson.seconds(one.backAfter()));
         one.leftOver().forEach(row.putArray("leftOver")::add);
-        ArrayNode advice = row.putArray("advice");
-        one.advice().forEach(change -> advice.addObject()
-                .put("stanza", change.stanza())
-                .put("why", change.why())
-                .put("lines", change.lines())
-                .setAll(json(change.location())));
+        row.set("advice", DiagnosisJson.advice(one.advice()));
         addCoverage(row, List.of(one));
-        add(row.putArray("findings"), one.findings());
+        row.set("findings", DiagnosisJson.findings(one.findings()));
         ArrayNode singles = row.putArray("singles");
         one.details().stream().flatMap(details -> details.singles().stream()).forEach(single -> singles.addObject()
                 .put("group", single.group())
-                .put("downForSeconds", seconds(Optional.of(single.downFor())))
+                .put("downForSeconds", DiagnosisJson.seconds(Optional.of(single.downFor())))
                 .put("cameBack", single.cameBack())
                 .put("withData", single.withData().orElse(null)));
-    }
-
-    private static void add(ArrayNode list, List<Finding> findings) {
-        findings.forEach(finding -> list.addObject()
-                .put("id", finding.id())
-                .put("kind", finding.kind())
-                .put("text", finding.text())
-                .put("from", finding.call().map(JobTried.Call::from).orElse(null))
-                .put("to", finding.call().map(JobTried.Call::to).orElse(null))
-                .put("seconds", seconds(finding.duration()))
-                .setAll(json(finding.location())));
-    }
-
-    static ObjectNode json(Optional<Location> location) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("file", location.map(Location::file).orElse(null))
-                .put("line", location.map(Location::line).orElse(null));
     }
 
     private static void addCoverage(ObjectNode json, List<JobTried> tried) {
@@ -125,9 +101,5 @@ final class TrialJson {
             case FAILED -> false;
             default -> null;
         };
-    }
-
-    private static @Nullable Double seconds(Optional<Duration> time) {
-        return time.map(known -> known.toMillis() / 1e3).orElse(null);
     }
 }

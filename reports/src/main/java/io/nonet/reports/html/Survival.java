@@ -1,5 +1,6 @@
 package io.nonet.reports.html;
 
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -288,8 +289,19 @@ public final class Survival {
 
     /** Such as {@code  (web.nomad:6)}, with a space before it; empty if the line is not known. */
     public static String where(Optional<Location> location) {
-        return location.map(known -> " (" + known.file().replaceFirst(".*/", "") + ":" + known.line() + ")")
+        return location.map(known -> " (" + Words.fileName(known.file()) + ":" + known.line() + ")")
                 .orElse("");
+    }
+
+    /** The advice beside the problems of a run. The run of an earlier release has no diagnosis, so all of its advice is here. */
+    public static List<Advice> otherChanges(RunReport run) {
+        if (!run.diagnosis().equals(Diagnosis.NONE)) {
+            return run.diagnosis().otherChanges();
+        }
+        // Newer advice has an edit, and stands only if a diagnosis has it.
+        return advice(run.tried()).stream()
+                .filter(advice -> advice.edit().isEmpty())
+                .toList();
     }
 
     /** The advice from all trials, each once; that from failed trials comes first. */

@@ -137,7 +137,7 @@ public final class JunitXml {
     }
 
     private static String failures(RunReport run) {
-        List<String> lines = new ArrayList<>(List.of(run.ending().reason()));
+        List<String> lines = new ArrayList<>(List.of(Narrative.problemsAndReason(run)));
         for (Failure failure : run.failures()) {
             lines.add("at " + Words.plainSeconds(failure.nanos()) + " s " + failure.what());
             failure.why().strip().lines().forEach(lines::add);
@@ -147,7 +147,8 @@ public final class JunitXml {
 
     private static String output(RunReport run) {
         Narrative narrative = Narrative.of(run);
-        List<String> lines = new ArrayList<>(narrative.story());
+        List<String> lines = new ArrayList<>(run.passed() ? Narrative.problems(run) : List.of());
+        lines.addAll(narrative.story());
         if (!narrative.caveat().isEmpty()) {
             lines.add(narrative.caveat());
         }

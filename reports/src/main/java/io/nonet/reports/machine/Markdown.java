@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * terminal.
  */
 public final class Markdown {
+    /** Enough for its changes. */
+    static final int LINES_OF_A_PROBLEM = 80;
+
     private static final int MAX_LINES = 12;
     private static final Pattern FENCE = Pattern.compile("`+");
 
@@ -63,6 +66,8 @@ public final class Markdown {
             if (!run.passed()) {
                 out.append("### " + text(run.title()) + "\n\n");
                 body(run, out);
+            } else {
+                problems(run, out);
             }
         }
         differences(runs, out);
@@ -75,6 +80,7 @@ public final class Markdown {
         if (!narrative.caveat().isEmpty()) {
             out.append(text(narrative.caveat()) + "\n\n");
         }
+        problems(run, out);
         for (String sentence : narrative.story()) {
             out.append("- " + text(sentence) + "\n");
         }
@@ -98,7 +104,7 @@ public final class Markdown {
         for (Failure failure : run.failures()) {
             out.append("**" + text(failure.what()) + "** (at " + Words.seconds(failure.nanos()) + ")\n\n");
             if (!failure.why().isBlank()) {
-                out.append(block(failure.why().strip()));
+                out.append(block(failure.why().strip(), MAX_LINES));
             }
         }
         table(
@@ -115,6 +121,10 @@ public final class Markdown {
                 run.passedChecks().stream()
                         .map(check -> Words.name(check.last()))
                         .toList());
+    }
+
+    private static void problems(RunReport run, StringBuilder out) {
+        Narrative.problems(run).forEach(problem -> out.append(block(problem, LINES_OF_A_PROBLEM)));
     }
 
     private static void differences(List<RunReport> runs, StringBuilder out) {
@@ -177,13 +187,13 @@ public final class Markdown {
         return fence + " " + line + " " + fence;
     }
 
-    static String block(String untrusted) {
+    static String block(String untrusted, int mostLines) {
         String fence = fence(untrusted, 3);
-        long more = untrusted.lines().count() - MAX_LINES;
+        long more = untrusted.lines().count() - mostLines;
         String end = more > 0 ? "\n… and " + more + (more == 1 ? " more line\n" : " more lines\n") : "\n";
         return untrusted
                 .lines()
-                .limit(MAX_LINES)
+                .limit(mostLines)
                 .map(line -> VisibleText.of(line.replace('\t', ' ')))
                 .collect(Collectors.joining("\n", fence + "\n", end + fence + "\n\n"));
     }

@@ -8,6 +8,7 @@ import io.nonet.reports.model.Words;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -47,8 +48,16 @@ public final class RepositoryJunitXml {
         attribute(xml, "errors", count(job, Status.INCONCLUSIVE));
         attribute(xml, "skipped", count(job, Status.NOT_TRIED, Status.ACCEPTED));
         attribute(xml, "failures", count(job, Status.FAILED));
-        for (String step : job.steps()) {
-            test(xml, job, step);
+        Stream<String> failing =
+                job.findings().stream().filter(JobFinding::isOpen).map(JobFinding::step);
+        List<String> worstFirst =
+                Stream.concat(failing, job.steps().stream()).distinct().toList();
+        // A CI shows only the cases that fail, so the first also has the problems that are worse and fail none.
+        List<JobFinding> worse = job.findings().stream()
+                .takeWhile(one -> !one.isOpen() && one.problem().isPresent())
+                .toList();
+        for (String step : worstFirst) {
+            test(xml, job, step, step.equals(worstFirst.get(0)) ? worse : List.of());
         }
         xml.writeEndElement();
     }
@@ -60,7 +69,8 @@ public final class RepositoryJunitXml {
                 .count());
     }
 
-    private static void test(XMLStreamWriter xml, JobReport job, String step) throws XMLStreamException {
+    private static void test(XMLStreamWriter xml, JobReport job, String step, List<JobFinding> worse)
+            throws XMLStreamException {
         xml.writeStartElement("testcase");
         attribute(xml, "name", step);
         attribute(xml, "classname", job.name());
@@ -73,14 +83,11 @@ public final class RepositoryJunitXml {
         List<JobFinding> findings = job.findings(step);
         if (status == Status.FAILED || status == Status.INCONCLUSIVE) {
             List<JobFinding> open = findings.stream().filter(JobFinding::isOpen).toList();
+            List<JobFinding> told = Stream.concat(worse.stream(), open.stream()).toList();
             xml.writeStartElement(status == Status.FAILED ? "failure" : "error");
-            attribute(
-                    xml,
-                    "message",
-                    open.get(0).place() + ": "
-                            + open.get(0).text().lines().findFirst().orElse(""));
+            attribute(xml, "message", told.get(0).place() + ": " + told.get(0).headline());
             attribute(xml, "type", open.get(0).id());
-            xml.writeCharacters(text(open));
+            xml.writeCharacters(text(told));
             xml.writeEndElement();
         } else if (status != Status.PASSED) {
             xml.writeStartElement("skipped");
@@ -101,7 +108,7 @@ public final class RepositoryJunitXml {
 
     private static String text(List<JobFinding> findings) {
         return JunitXml.visible(findings.stream()
-                .map(one -> one.place() + ": " + one.id() + ": " + one.textWithAdvice() + "\n")
+                .map(one -> one.place() + ": " + one.id() + ": " + one.description() + "\n")
                 .collect(Collectors.joining()));
     }
 

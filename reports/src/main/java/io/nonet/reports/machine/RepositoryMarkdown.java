@@ -15,7 +15,7 @@ public final class RepositoryMarkdown {
     private static final int MOST_ROWS = 30;
 
     private static final int MOST_FINDINGS = 10;
-    private static final int LONGEST_FINDING = 1500;
+    private static final int LONGEST_FINDING = 2500;
     private static final int LONGEST_CELL = 200;
     private static final int LONGEST_ACCEPTED = 5000;
     private static final int LONGEST_SUMMARY = 64_000;
@@ -35,7 +35,7 @@ public final class RepositoryMarkdown {
             out.append("\n" + more(report.jobs().size() - MOST_ROWS, "jobs, none of them worse"));
         }
         List<String> findings = report.jobs().stream()
-                .flatMap(job -> job.findings().stream()
+                .flatMap(job -> job.findingsWithoutRepeats().stream()
                         .filter(one -> one.acceptedBecause().isEmpty())
                         .map(one -> paragraph(job, one)))
                 .toList();
@@ -73,7 +73,7 @@ public final class RepositoryMarkdown {
     private static String paragraph(JobReport job, JobFinding finding) {
         return "**" + cell(job.name()) + "**: " + cell(finding.title()) + ", at "
                 + code(Words.shortened(finding.place().toString(), LONGEST_CELL)) + "\n\n"
-                + Markdown.block(Words.shortened(finding.textWithAdvice(), LONGEST_FINDING));
+                + Markdown.block(Words.shortened(finding.description(), LONGEST_FINDING), Markdown.LINES_OF_A_PROBLEM);
     }
 
     private static String cell(String untrusted) {

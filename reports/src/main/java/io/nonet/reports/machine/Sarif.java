@@ -64,10 +64,13 @@ public final class Sarif {
         // GitHub ignores suppressions, so the level and the message tell them, too.
         result.put("ruleId", finding.id())
                 .put("level", finding.acceptedBecause().isPresent() ? "note" : finding.isOpen() ? "error" : "warning");
+        // A problem names its job and its disturbances itself.
+        String lead = finding.problem().isPresent() ? "" : "Job " + job.name() + ", " + finding.title() + ": ";
         result.putObject("message")
                 .put(
                         "text",
-                        text("Job " + job.name() + ", " + finding.title() + ": " + finding.textWithAdvice()
+                        text(lead
+                                        + finding.description()
                                         + finding.acceptedBecause()
                                                 .map("\nAccepted: "::concat)
                                                 .orElse(""))

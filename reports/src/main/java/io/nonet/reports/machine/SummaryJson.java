@@ -58,6 +58,9 @@ public final class SummaryJson {
                 .put("cutOff", run.ending().cutOff())
                 .put("startedAt", started.startedAt().toString())
                 .put("seconds", run.endNanos() / NANOS);
+        if (!run.diagnosis().problems().isEmpty()) {
+            json.set("problems", DiagnosisJson.problems(run.diagnosis()));
+        }
         if (run.ending().skipped()) {
             json.put("skipped", true);
         }

@@ -1,6 +1,8 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.ProblemWords;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +13,8 @@ import java.util.Optional;
  * @param step a disturbance, {@link JobReport#START} or {@link JobReport#DRY_RUN}
  * @param excerpt the words by which an entry of {@code accept} tells it from others with its id; may be empty
  * @param places at least one, the likeliest first
+ * @param advice that of its disturbance
+ * @param problem the one that it shows; empty if it is accepted, is only a doubt, or was found without a trial
  * @param acceptedBecause the user's reason; empty if it is not accepted
  */
 public record JobFinding(
@@ -21,6 +25,7 @@ public record JobFinding(
         String excerpt,
         List<Place> places,
         List<Advice> advice,
+        Optional<Problem> problem,
         Optional<String> acceptedBecause) {
     public JobFinding {
         places = List.copyOf(places);
@@ -59,7 +64,7 @@ public record JobFinding(
     }
 
     public boolean isOfDisturbance() {
-        return !step.equals(JobReport.START) && !step.equals(JobReport.DRY_RUN);
+        return JobReport.isDisturbance(step);
     }
 
     /** Such as {@code outage in lost-client}. */
@@ -67,8 +72,25 @@ public record JobFinding(
         return id + (isOfDisturbance() && kind != Kind.WARNING ? " in " + step : "");
     }
 
-    /** Its text, and what to change. */
-    public String textWithAdvice() {
+    /** What is wrong, in one line. */
+    public String headline() {
+        return problem.map(ProblemWords::title).orElseGet(this::firstLine);
+    }
+
+    private String firstLine() {
+        return text.lines().findFirst().orElse("");
+    }
+
+    /** Its problem, or else its text and what to change. */
+    public String description() {
+        if (problem.isPresent()) {
+            String told = ProblemWords.text(
+                    problem.get(), file -> file.equals(problem.get().file()) ? place().file() : Words.fileName(file));
+            // A problem tells only its worst evidence.
+            return !isOfDisturbance() || told.contains(firstLine())
+                    ? told
+                    : told + "\n" + ("In " + step + ": " + text).indent(2).stripTrailing();
+        }
         StringBuilder all = new StringBuilder(text);
         advice.forEach(change -> all.append("\nChange " + change.stanza() + ": " + change.why() + "\n"
                 + change.lines().indent(2).stripTrailing()));

@@ -1,9 +1,13 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.Diagnosis;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.reports.model.JobFinding.Kind;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,6 +17,8 @@ import java.util.stream.Stream;
  * @param files their paths from the root of the repository
  * @param result in words, such as {@code healthy, with stand-ins}
  * @param steps the disturbances that have a result, or else {@link #START} or {@link #DRY_RUN}
+ * @param findings those of the worst problem first
+ * @param diagnosis that of its trial, without the failures that are accepted
  * @param whyNotTried empty if it was tried
  * @param notChecked what its result does not cover
  * @param run the id of the run that has its page; empty if none has
@@ -23,6 +29,7 @@ public record JobReport(
         String result,
         List<String> steps,
         List<JobFinding> findings,
+        Diagnosis diagnosis,
         Optional<String> whyNotTried,
         List<String> notChecked,
         Optional<String> run,
@@ -52,6 +59,18 @@ public record JobReport(
         }
     }
 
+    public static boolean isDisturbance(String step) {
+        return !step.equals(START) && !step.equals(DRY_RUN);
+    }
+
+    /** The first finding of each problem, and those that have none. */
+    public List<JobFinding> findingsWithoutRepeats() {
+        Set<Problem> told = new HashSet<>();
+        return findings.stream()
+                .filter(finding -> finding.problem().map(told::add).orElse(true))
+                .toList();
+    }
+
     public JobReport with(JobFinding more) {
         return new JobReport(
                 name,
@@ -61,6 +80,7 @@ public record JobReport(
                         ? steps
                         : Stream.concat(Stream.of(more.step()), steps.stream()).toList(),
                 Stream.concat(findings.stream(), Stream.of(more)).toList(),
+                diagnosis,
                 whyNotTried,
                 notChecked,
                 run,

@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Measurement;
@@ -7,6 +8,7 @@ import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.ProblemWords;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
@@ -81,7 +83,26 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         String rest = run.passed()
                 ? reason(run, run.ending().reason())
                 : TrialSummary.untold(run.tried(), run.ending().reason()).collect(Collectors.joining("\n"));
-        return new Narrative(run.title(), run.passed(), sentence(TrialSummary.of(run.tried())), warnings, rest);
+        String outcome =
+                worstProblem(run).map(worst -> worst + " ").orElse("") + sentence(TrialSummary.of(run.tried()));
+        return new Narrative(run.title(), run.passed(), outcome, warnings, rest);
+    }
+
+    /** The problems of a trial as plain text, the worst first. */
+    public static List<String> problems(RunReport run) {
+        return run.diagnosis().problems().stream()
+                .map(problem -> ProblemWords.text(problem, Words::fileName))
+                .toList();
+    }
+
+    /** These, and then the reason of its verdict. */
+    public static String problemsAndReason(RunReport run) {
+        return Stream.concat(problems(run).stream(), Stream.of(run.ending().reason()))
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static Optional<String> worstProblem(RunReport run) {
+        return run.diagnosis().worst().map(problem -> sentence(ProblemWords.heading(problem, Words::fileName)));
     }
 
     /** The reason of a run that passed, which may say what it did not prove; empty for other runs. */
@@ -159,6 +180,10 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     }
 
     private static String whyFailed(RunReport run) {
+        // A risk alone fails no run.
+        if (run.diagnosis().problems().stream().anyMatch(problem -> problem.severity() != Severity.DATA_AT_RISK)) {
+            return worstProblem(run).orElseThrow();
+        }
         String lost = run.tried().stream()
                 .filter(tried -> tried.verdict() == Verdict.FAILED)
                 .map(JobTried::disturbance)

@@ -29,6 +29,7 @@ import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Observation.Unknown;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.ProblemWords;
 import io.nonet.reports.model.RunReport.Entry;
 import io.nonet.reports.model.RunReport.Entry.Kind;
 import io.nonet.reports.model.RunReport.Failure;
@@ -165,6 +166,10 @@ final class RunLog {
         } else if (seen instanceof JobTried tried) {
             String words = tried.disturbance() + ": " + tried.reason();
             return result(nanos, tried.verdict() != Verdict.FAILED, "job trial " + Words.of(tried.verdict()), words);
+        } else if (seen instanceof Observation.Diagnosed diagnosed) {
+            String words =
+                    diagnosed.diagnosis().worst().map(ProblemWords::title).orElse("no problem was found");
+            return new Entry(nanos, Kind.STATE, "diagnosis", words);
         } else if (seen instanceof Fault fault) {
             String detail = fault.detail().map(text -> ": " + text).orElse("");
             String stage = fault.id() + " " + FaultReport.word(fault.stage());

@@ -3,7 +3,10 @@ package io.nonet.reports.model;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.ClusterSystem;
+import io.nonet.observe.Diagnosis;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.HistoryJudged;
 import io.nonet.observe.Observation.JobTried;
@@ -37,6 +40,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,6 +91,7 @@ public final class RunReader {
     private final List<StepTime> stepTimes = new ArrayList<>();
     private final List<Promised> promises = new ArrayList<>();
     private final List<JobTried> tried = new ArrayList<>();
+    private final List<Diagnosis> diagnoses = new ArrayList<>();
     private final List<StockDifference> differences = new ArrayList<>();
     /** How many checks, measurements, steps, phases and promises there was no room for. */
     private int resultsLeftOut;
@@ -170,6 +175,8 @@ public final class RunReader {
             add(promises, promised.held() ? MAX_PROMISES : 2 * MAX_PROMISES, promised);
         } else if (seen.observation() instanceof JobTried trial && tried.size() < MAX_JOB_TRIALS) {
             tried.add(trial);
+        } else if (seen.observation() instanceof Diagnosed diagnosed) {
+            add(diagnoses, MAX_JOB_TRIALS, diagnosed.diagnosis());
         } else if (seen.observation() instanceof Fault fault) {
             add(seen.nanos(), fault);
         }
@@ -306,7 +313,22 @@ public final class RunReader {
                         log.size() - entries.size()),
                 attachments,
                 differences,
-                work.commands());
+                work.commands(),
+                diagnosis());
+    }
+
+    /** A test may run several trials. */
+    private Diagnosis diagnosis() {
+        return new Diagnosis(
+                diagnoses.stream()
+                        .flatMap(ofTrial -> ofTrial.problems().stream())
+                        .distinct()
+                        .sorted(Comparator.comparing(Problem::severity))
+                        .toList(),
+                diagnoses.stream()
+                        .flatMap(ofTrial -> ofTrial.otherChanges().stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the names of the files. */

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.nonet.observe.Bound;
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Measurement;
@@ -41,6 +42,7 @@ import java.util.Optional;
  * @param attachments files beside the run file, relative to it
  * @param differences those from a stock install that bear on the verdict; {@code placed} has all
  * @param commands those that have worked on a kept cluster, in the order in which they began
+ * @param diagnosis that of its trials; none in the runs of their further clusters, and in those of earlier releases
  */
 public record RunReport(
         RunStarted started,
@@ -61,7 +63,8 @@ public record RunReport(
         LeftOut leftOut,
         List<String> attachments,
         List<StockDifference> differences,
-        List<TypedCommand> commands) {
+        List<TypedCommand> commands,
+        Diagnosis diagnosis) {
     private static final List<String> VERDICTS = List.of(
             "failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", Ending.RECORDED, "skipped");
 
@@ -107,7 +110,8 @@ public record RunReport(
                 leftOut,
                 attachments,
                 List.of(),
-                List.of());
+                List.of(),
+                Diagnosis.NONE);
     }
 
     /** Counts the verdicts of several runs, such as {@code 2 failed, 40 passed}; {@code no run} if there is none. */
@@ -213,7 +217,8 @@ public record RunReport(
                 leftOut,
                 attachments,
                 differences,
-                commands);
+                commands,
+                diagnosis);
     }
 
     /**

@@ -37,6 +37,11 @@ public final class Words {
 
     private Words() {}
 
+    /** Without its folders, which are those of another computer to most readers. */
+    public static String fileName(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
     /** A constant's name in lower case, as in run files. */
     public static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);

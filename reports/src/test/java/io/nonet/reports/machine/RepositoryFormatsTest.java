@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.observe.Diagnosis;
 import io.nonet.reports.html.Page;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
@@ -82,6 +83,7 @@ class RepositoryFormatsTest {
                 "",
                 List.of(new Place("a", 1)),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(RepositoryMarkdown.write(new RepositoryReport(
@@ -96,6 +98,7 @@ class RepositoryFormatsTest {
                 "tried",
                 List.of("killed-task", "lost-client"),
                 findings,
+                Diagnosis.NONE,
                 Optional.empty(),
                 List.of(HOSTILE),
                 Optional.empty(),
@@ -104,6 +107,14 @@ class RepositoryFormatsTest {
 
     private static JobFinding finding(Kind kind, String step, Optional<String> reason) {
         return new JobFinding(
-                "outage", kind, step, HOSTILE, "", List.of(new Place("my jobs/ä#1.nomad", 12)), List.of(), reason);
+                "outage",
+                kind,
+                step,
+                HOSTILE,
+                "",
+                List.of(new Place("my jobs/ä#1.nomad", 12)),
+                List.of(),
+                Optional.empty(),
+                reason);
     }
 }

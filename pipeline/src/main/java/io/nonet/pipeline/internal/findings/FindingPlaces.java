@@ -1,11 +1,9 @@
 package io.nonet.pipeline.internal.findings;
 
 import io.nonet.jobs.internal.edit.AdviceLines;
-import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.outline.NamedLines;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
@@ -13,6 +11,7 @@ import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.reports.model.JobFinding.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +22,9 @@ import java.util.stream.Stream;
 /**
  * Finds the lines that a finding is about.
  *
- * <p>Nomad's parser and the lines of advice lead to a setting exactly, and findings have their blocks. Other messages only name settings and
- * values. A new failure of a job
- * whose file has changed is most likely due to that change, so a changed line comes before all that is only guessed.
+ * <p>Nomad's parser, the cause of a problem and the lines of advice lead to a line exactly, and findings have their blocks. Other messages
+ * only name settings and values. A new failure of a job whose file has changed is most likely due to that change, so a changed line comes
+ * before all that is only guessed.
  *
  * @param root of the repository
  * @param folder from which messages name the files
@@ -66,7 +65,12 @@ record FindingPlaces(
         return paths.stream().map(this::fromRoot).toList();
     }
 
-    Place ofEntry() {
+    /** For a job whose files or settings cannot be read. */
+    FindingPlaces onlyEntry() {
+        return new FindingPlaces(root, folder, List.of(), areTemplates, Optional.of(ofEntry()), changes);
+    }
+
+    private Place ofEntry() {
         return entry.orElseGet(() -> new Place(files().get(0), 1));
     }
 
@@ -75,44 +79,30 @@ record FindingPlaces(
     }
 
     /**
-     * For what keeps a job from running, which may quote Nomad or a task.
-     *
-     * @param file its name in messages; empty if it is not known
+     * @param problem the one that it shows
      * @param isNew whether a change may be its cause
      */
-    List<Place> ofObstacle(String file, Obstacle obstacle, boolean isNew) {
-        return find(
-                file,
-                obstacle.text(),
-                List.of(),
-                obstacle.blocks().stream().map(Origin::line).toList(),
-                isNew);
-    }
-
-    /** For the result of a disturbance. */
-    List<Place> ofRound(String file, List<Finding> findings, List<Advice> advice, boolean isNew) {
-        List<Integer> blocks = Stream.concat(
-                        advice.stream().map(Advice::location), findings.stream().map(Finding::location))
-                .flatMap(Optional::stream)
+    List<Place> of(Draft finding, Optional<Problem> problem, boolean isNew) {
+        // Only these quote Nomad, or a task.
+        String message = finding.isOfDisturbance() ? "" : finding.text();
+        List<Advice> advice = problem.map(Problem::changes).orElse(finding.advice());
+        String file = problem.map(Problem::file).orElse(finding.file());
+        // That of a release may be in the old version.
+        List<Integer> diagnosed = problem.flatMap(Problem::location).stream()
+                .filter(at -> !areTemplates && at.file().equals(file))
                 .map(Location::line)
                 .toList();
-        return find(file, "", advice, blocks, isNew);
-    }
-
-    /** @param blocks the lines of those that it is about */
-    private List<Place> find(String file, String message, List<Advice> advice, List<Integer> blocks, boolean isNew) {
-        List<Path> named = paths.stream()
-                .filter(path -> (file.isEmpty() ? message : file)
-                        .contains(folder.relativize(path).toString()))
-                .toList();
+        boolean isExplained = !advice.isEmpty()
+                || !problem.map(Problem::causes).orElse(List.of()).isEmpty();
         List<Candidate> candidates = new ArrayList<>();
-        for (Path path : named.isEmpty() ? paths : named) {
+        for (Path path : meant(file, message)) {
             text(path).ifPresent(text -> {
                 List<Integer> exact = new ArrayList<>(numbers(
                         Pattern.compile(Pattern.quote(String.valueOf(path.getFileName())) + ":(\\d{1,9})[,:]"),
                         message));
                 advice.forEach(change -> exact.addAll(AdviceLines.in(text, change.lines())));
-                List<Integer> guessed = NamedLines.in(text, message);
+                List<Integer> guessed = new ArrayList<>(NamedLines.in(text, message));
+                (isExplained ? exact : guessed).addAll(0, diagnosed);
                 List<Integer> changed =
                         isNew && changes.isPresent() ? changes.get().lines(path) : List.of();
                 int last = (int) Math.max(1, text.lines().count());
@@ -126,7 +116,7 @@ record FindingPlaces(
                 add.accept(Evidence.EXACT, exact);
                 add.accept(changed.size() <= FEW_CHANGES ? Evidence.ONE_OF_FEW_CHANGES : Evidence.CHANGED, changed);
                 add.accept(Evidence.GUESSED, guessed);
-                add.accept(Evidence.BLOCK, areTemplates ? List.of() : blocks);
+                add.accept(Evidence.BLOCK, areTemplates ? List.of() : finding.blocks());
                 add.accept(Evidence.JOB, List.of(NamedLines.ofJob(text)));
             });
         }
@@ -148,6 +138,22 @@ record FindingPlaces(
                 .distinct()
                 .limit(MOST_PLACES)
                 .toList();
+    }
+
+    /** @param file its name in messages; empty if it is not known */
+    private List<Path> meant(String file, String message) {
+        List<Path> named = paths.stream()
+                .filter(path -> (file.isEmpty() ? message : file)
+                        .contains(folder.relativize(path).toString()))
+                .toList();
+        if (named.isEmpty()) {
+            return paths;
+        }
+        // The name my-web.nomad contains web.nomad, too.
+        return file.isEmpty()
+                ? named
+                : List.of(Collections.max(
+                        named, Comparator.comparing(path -> path.toString().length())));
     }
 
     private List<Integer> numbers(Pattern pattern, String message) {

@@ -56,6 +56,7 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
                             "",
                             List.of(place.apply(accepted.line())),
                             List.of(),
+                            Optional.empty(),
                             Optional.empty()));
                 }
             }
@@ -68,7 +69,8 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
         return report != null
                 && report.whyNotTried().isEmpty()
                 && report.findings().stream()
-                        .noneMatch(one -> one.id().equals(id) && accepted.covers(id, one.step(), one.text()))
+                        .noneMatch(one ->
+                                one.id().equals(id) && accepted.covers(id, one.step(), one.text(), one.excerpt()))
                 && wouldShow(report, accepted, id);
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,25 +26,39 @@ public record Accepted(List<String> findings, List<String> against, String text,
         against = List.copyOf(against);
     }
 
-    /** Whether it accepts a finding with this id and text. The step is a disturbance, or another step of a job. */
-    public boolean covers(String id, String step, String whole) {
-        // Neither "service web-2" nor a cause that names "service web" is that subject.
-        boolean isSubject = DISTURBANCES.contains(step) && SUBJECT.matcher(text).matches();
-        return findings.contains(id)
-                && coversStep(step)
-                && (isSubject
-                        ? Pattern.compile("(?i)" + Pattern.quote(text) + "(?![\\w-])")
-                                .matcher(whole.lines().findFirst().orElse(""))
-                                .find()
-                        : inOneLine(whole).contains(inOneLine(text)));
+    /**
+     * Whether it accepts a finding with this id and text.
+     *
+     * @param step a disturbance, or another step of a job
+     * @param subject of a failure in a disturbance, such as {@code service web}; may be empty
+     */
+    public boolean covers(String id, String step, String whole, String subject) {
+        if (!findings.contains(id) || !coversStep(step)) {
+            return false;
+        }
+        if (text.equals(subject)) {
+            return true;
+        }
+        return DISTURBANCES.contains(step) && SUBJECT.matcher(text).matches()
+                ? namesSubjectOf(whole)
+                : inOneLine(whole).contains(inOneLine(text));
     }
 
-    /** What a failure in a disturbance is about, such as {@code service web}; empty if its first line does not say. */
-    public static String subjectOf(String text) {
-        return SUBJECT.matcher(text.lines().findFirst().orElse(""))
-                .results()
-                .map(found -> found.group())
-                .findFirst()
+    /** Whether its text is such as {@code service web}, and a failure has these words. Neither {@code service web-2} nor a cause counts. */
+    public boolean namesSubjectOf(String failure) {
+        return SUBJECT.matcher(text).matches()
+                && Pattern.compile("(?i)" + Pattern.quote(text) + "(?![\\w-])")
+                        .matcher(failure.lines().findFirst().orElse(""))
+                        .find();
+    }
+
+    /** The innermost block of a failure, such as {@code service web}; empty if it is about the whole job. */
+    public static String subjectOf(Finding failure) {
+        return failure.subject()
+                .flatMap(subject -> subject.service()
+                        .map("service "::concat)
+                        .or(() -> subject.task().map("task "::concat))
+                        .or(() -> subject.group().map("group "::concat)))
                 .orElse("");
     }
 

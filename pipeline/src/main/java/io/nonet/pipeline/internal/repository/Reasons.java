@@ -23,7 +23,7 @@ public final class Reasons {
     public static List<Obstacle> of(Obstacle whole, List<Accepted> accepted) {
         List<Obstacle> reasons = of(whole);
         boolean isOne = accepted.stream().anyMatch(entry -> {
-            Predicate<Obstacle> isCovered = reason -> entry.covers(FindingType.CANNOT_RUN.id(), "", reason.text());
+            Predicate<Obstacle> isCovered = reason -> entry.covers(FindingType.CANNOT_RUN.id(), "", reason.text(), "");
             return isCovered.test(whole)
                     && (entry.text().startsWith(Obstacle.INVALID)
                             || reasons.stream().noneMatch(isCovered));

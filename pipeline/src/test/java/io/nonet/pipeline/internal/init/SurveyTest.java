@@ -62,9 +62,9 @@ class SurveyTest {
                 .containsExactly("a/web", "b/web", "./b/web.nomad.j2", "db", "new-jobs");
         assertThat(jobs().get(3).accepted()).isEmpty();
         Accepted accepted = jobs().get(0).accepted().get(0);
-        assertThat(accepted.covers("cannot-run", "start", error.replace(":4,", ":7,")))
+        assertThat(accepted.covers("cannot-run", "start", error.replace(":4,", ":7,"), ""))
                 .isTrue();
-        assertThat(accepted.covers("cannot-run", "start", "Failed to parse:\na/web.nomad:4,3-9: Unclosed block"))
+        assertThat(accepted.covers("cannot-run", "start", "Failed to parse:\na/web.nomad:4,3-9: Unclosed block", ""))
                 .isFalse();
     }
 

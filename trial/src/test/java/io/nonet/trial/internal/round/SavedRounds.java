@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 
 /** The rounds in the resources' folder {@code rounds}. Each is a line {@code round-recorded} of a run file, compressed by gzip. */
 public final class SavedRounds {
-    public static final Path FOLDER = Path.of("src/test/resources/rounds");
+    public static final Path FOLDER = Path.of("../trial/src/test/resources/rounds");
     private static final String ENDING = ".json.gz";
 
     private SavedRounds() {}

@@ -1,0 +1,117 @@
+package io.nonet.pipeline.internal.findings;
+
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Location;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.repository.Accepted;
+import io.nonet.pipeline.internal.repository.Reasons;
+import io.nonet.reports.model.JobFinding;
+import io.nonet.reports.model.JobFinding.Kind;
+import io.nonet.reports.model.JobFinding.Place;
+import io.nonet.reports.model.JobReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A finding of a job before it has its places, its problem and the entry that accepts it.
+ *
+ * @param excerpt see {@link JobFinding}
+ * @param file the name of its job's file; empty if it is not known
+ * @param blocks the lines of those that it is about
+ * @param parts what the judge has found for it
+ */
+record Draft(
+        FindingType type,
+        Kind kind,
+        String step,
+        String text,
+        String excerpt,
+        String file,
+        List<Integer> blocks,
+        List<Finding> parts,
+        List<Advice> advice) {
+    static Draft ofObstacle(FindingType type, String step, String file, Obstacle reason) {
+        List<Integer> blocks = reason.blocks().stream().map(Origin::line).toList();
+        return new Draft(
+                type, kindOf(type), step, reason.text(), Reasons.excerpt(reason), file, blocks, List.of(), List.of());
+    }
+
+    /** For one of a trial that belongs to no disturbance. */
+    static Draft ofStart(Finding finding) {
+        List<Origin> blocks = finding.location().stream()
+                .map(at -> new Origin("", at.file(), at.line()))
+                .toList();
+        String file = finding.location().map(Location::file).orElse("");
+        return ofObstacle(
+                typeOf(finding),
+                JobReport.START,
+                file,
+                Obstacle.of(finding.text()).about(blocks));
+    }
+
+    /** @param subject such as {@code service web}; may be empty */
+    static Draft ofRound(FindingType type, JobTried tried, String text, String subject, List<Finding> parts) {
+        List<Integer> blocks = Stream.concat(
+                        tried.advice().stream().map(Advice::location),
+                        parts.stream().map(Finding::location))
+                .flatMap(Optional::stream)
+                .map(Location::line)
+                .toList();
+        String file = tried.details().map(Details::file).orElse("");
+        return new Draft(type, kindOf(type), tried.disturbance(), text, subject, file, blocks, parts, tried.advice());
+    }
+
+    /** For a problem that has not decided the verdict, such as a risk to data. */
+    static Draft warningOf(Problem problem) {
+        Finding finding = problem.finding();
+        return new Draft(
+                typeOf(finding),
+                Kind.WARNING,
+                problem.disturbances().get(0),
+                finding.text(),
+                "",
+                problem.file(),
+                List.of(),
+                List.of(finding),
+                List.of());
+    }
+
+    static FindingType typeOf(Finding finding) {
+        return FindingType.of(finding.id()).orElseThrow();
+    }
+
+    private static Kind kindOf(FindingType type) {
+        return type.gravity().isFailure() ? Kind.FAILURE : Kind.DOUBT;
+    }
+
+    boolean isOfDisturbance() {
+        return JobReport.isDisturbance(step);
+    }
+
+    /** Whether it stands for what was found in a step. The failure of a start stands for all of its problems. */
+    boolean standsFor(String otherStep, Finding found) {
+        return step.equals(otherStep)
+                && (isOfDisturbance() ? parts.contains(found) : kind == Kind.FAILURE || type.matches(found));
+    }
+
+    Optional<String> acceptedBecause(List<Accepted> accepted) {
+        return accepted.stream()
+                .filter(entry -> entry.covers(type.id(), step, text, excerpt))
+                .map(Accepted::reason)
+                .findFirst();
+    }
+
+    /** @param problem the one that it shows */
+    JobFinding finish(FindingPlaces places, List<Accepted> accepted, Optional<Problem> problem) {
+        Optional<String> reason = acceptedBecause(accepted);
+        List<Place> where = places.of(this, problem, kind == Kind.FAILURE && reason.isEmpty());
+        return new JobFinding(type.id(), kind, step, text, excerpt, where, advice, problem, reason);
+    }
+}

@@ -1,0 +1,39 @@
+@import io.nonet.observe.internal.ProblemWords
+@import io.nonet.reports.html.Survival
+@import io.nonet.reports.model.RunReport
+@import io.nonet.reports.model.Words
+@param RunReport run
+@if(!run.diagnosis().problems().isEmpty())
+<section id="problems" aria-labelledby="h-problems">
+<h2 id="h-problems">Problems</h2>
+<ol>
+@for(var problem : run.diagnosis().problems())
+<li><h3>${ProblemWords.heading(problem, Words::fileName)}</h3>
+<p>${ProblemWords.whatHappened(problem)}</p>
+@for(var reason : ProblemWords.reasons(problem))
+<p><strong>Why:</strong> ${reason}</p>
+@endfor
+@if(problem.remedy().isPresent())
+<p><strong>Fix:</strong> ${problem.remedy().get()}</p>
+@endif
+@for(var change : problem.changes())
+<p>${ProblemWords.heading(change, Words.fileName(problem.file()))}</p>
+<pre>${ProblemWords.lines(change)}</pre>
+@endfor
+@if(ProblemWords.log(problem).isPresent())
+<p class="note">${ProblemWords.log(problem).get()}</p>
+@endif
+</li>
+@endfor
+</ol>
+</section>
+@endif
+@if(!Survival.otherChanges(run).isEmpty())
+<section id="advice" aria-labelledby="h-advice">
+<h2 id="h-advice">What ${run.diagnosis().problems().isEmpty() ? "" : "else "}to change in the job file</h2>
+@for(var advice : Survival.otherChanges(run))
+<p><strong>${advice.stanza()}</strong>${Survival.where(advice.location())}: ${advice.why()}</p>
+<pre>${advice.lines()}</pre>
+@endfor
+</section>
+@endif
