@@ -74,7 +74,6 @@ class TryCommandTest {
     @CsvSource({
         "web.nomad --write, --write: expected with --fix",
         "web.nomad --fix --dry-run, --fix: expected without --dry-run",
-        "web.nomad --fix --against none, --fix: expected with a disturbance",
         "web.nomad --fix --save-topology t.yaml, --fix: expected without --save-topology",
         "- --fix --write, --write: expected a job file"
     })

@@ -1,7 +1,6 @@
 package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliCommand.CommandOptions;
-import io.nonet.trial.internal.run.Selection;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code nonet try} mends job files. */
@@ -25,16 +24,14 @@ final class FixOptions extends CommandOptions {
     }
 
     /** Refuses what does not go with these options. */
-    void requireUsable(Selection selection, boolean hasOnlyInput) {
+    void requireUsable(boolean hasOnlyInput) {
         if (write && !fix) {
             throw wrong("--write: expected with --fix, which finds the changes to write");
         }
         if (fix && isGiven("--dry-run")) {
             throw wrong("--fix: expected without --dry-run, since it tries each change on a cluster");
         }
-        if (fix && selection.all().isEmpty()) {
-            throw wrong("--fix: expected with a disturbance, since --against none only starts the jobs");
-        }
+
         if (fix && isGiven("--save-topology")) {
             throw wrong("--fix: expected without --save-topology, since a change may need another cluster;"
                     + " save it once the file is mended");

@@ -75,7 +75,9 @@ record FixOutput(
         List<JobTried> failed =
                 all.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
         if (failed.isEmpty() && last().result().verdict() == Verdict.FAILED) {
-            return List.of(last().result().reason().lines().findFirst().orElse(""));
+            return !found.of(Fate.NOT_TRIED).isEmpty()
+                    ? List.of()
+                    : List.of(last().result().reason().lines().findFirst().orElse(""));
         }
         List<String> open = found.of(Fate.NOT_TRIED).stream()
                 .map(one -> one.change().advice().lines())
@@ -105,7 +107,7 @@ record FixOutput(
             return switch (before.result().verdict()) {
                 case PASSED ->
                     Survival.advice(before.result().disturbances()).isEmpty()
-                            ? "Fix: nothing to mend, since the job survived."
+                            ? "Fix: nothing to mend, since the job " + passed() + "."
                             : "Fix: the job survived, so no trial can show that the advice helps. Make that change yourself.";
                 case FAILED -> "Fix: no change was kept, so there is no diff.";
                 default -> "Fix: nothing was changed, since the job was not shown to fail.";
@@ -113,11 +115,15 @@ record FixOutput(
         }
         return "Fix: with " + HumanText.count(kept, "change") + " the job "
                 + switch (last().result().verdict()) {
-                    case PASSED -> "survived. ";
+                    case PASSED -> passed() + ". ";
                     case FAILED -> "did better, but did not survive. ";
                     default -> "did better, but the last trial was inconclusive. ";
                 }
                 + toApply;
+    }
+
+    private String passed() {
+        return before.onlyStarts() ? "started" : "survived";
     }
 
     /** The fields of the object {@code fix} that tell of the changes; {@code docs/formats/try-result.md} lists them. */

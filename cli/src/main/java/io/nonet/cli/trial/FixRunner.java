@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
  * @param folder in which the names of the job files start
  * @param jsonName the first argument of the command line, if the result is wanted as JSON
  */
-record FixRunner(CliContext context, Path folder, boolean writes, boolean isVerbose, Optional<String> jsonName) {
+record FixRunner(
+        CliContext context, Path folder, boolean writes, boolean isVerbose, Optional<String> jsonName, TryLine typed) {
     /**
      * Returns the exit code of the user's files as they are then.
      *
@@ -84,6 +85,7 @@ record FixRunner(CliContext context, Path folder, boolean writes, boolean isVerb
         print(output, now, diff, isWritten, false);
         if (now.end() != End.REFUSED) {
             say("\n" + output.conclusion(isWritten ? wrote(diff) : howToApply(diff, error.isEmpty())));
+            new NextCommand(output.last(), typed, false).lines().forEach(this::say);
         }
         error.ifPresent(message -> say("nonet: " + message));
         return error.isPresent() ? ExitCode.USAGE : ExitCode.of(now);

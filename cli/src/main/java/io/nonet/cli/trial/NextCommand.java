@@ -1,47 +1,203 @@
 package io.nonet.cli.trial;
 
 import io.nonet.observe.Diagnosis.Problem;
-import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Subject;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.reports.html.Survival;
+import io.nonet.trial.internal.run.TrialOutcome;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
-/** The command that takes the user further after a result. */
-final class NextCommand {
-    private NextCommand() {}
-
-    /** @param command that of the trial */
-    static List<String> lines(List<JobTried> tried, List<Problem> problems, String command) {
-        if (hasDoubtfulVolume(tried, problems)) {
-            boolean hasDowntime = tried.stream().anyMatch(FindingType.SINGLE_DOWNTIME::isIn);
-            String records = " --records 'PUT /PATH/{n} hello -> GET /PATH/{n}'";
-            return next(
-                    "test its data with two requests of its API, which write and read record {n}, such as",
-                    command + records + (hasDowntime ? " --recovery" : ""));
-        } else if (problems.isEmpty()) {
-            return List.of();
-        } else if (problems.get(0).severity() == Severity.SINGLE_DOWNTIME) {
-            return next(
-                    "if it only has to come back by itself and with its data, accept the downtime",
-                    command + " --recovery");
-        } else if (!problems.get(0).changes().isEmpty()) {
-            return next("let Nonet try the changes, and print those that help as a diff", command + " --fix");
+/**
+ * The commands that lead from a result to a pass. Each has all the options that are known to be missing, so that no run is spent on one of them.
+ *
+ * @param typed the command that has led to this result
+ * @param mayFix whether {@code --fix} is still to be tried
+ */
+record NextCommand(TrialOutcome outcome, TryLine typed, boolean mayFix) {
+    private record Step(String purpose, String command) {
+        Step(String purpose, TryLine command) {
+            this(purpose, command.toString());
         }
-        return next("see the timeline and the logs", "./nonet report --open");
     }
 
-    /** Whether an empty or unmounted volume is the worst that is known. */
-    private static boolean hasDoubtfulVolume(List<JobTried> tried, List<Problem> problems) {
-        if (problems.isEmpty() || problems.get(0).severity().isInherent()) {
-            return tried.stream().anyMatch(FindingType.EMPTY_VOLUME::isIn);
+    /** None after a pass that leaves no doubt about the job's data. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        for (Step step : steps()) {
+            lines.addAll(Paragraphs.wrap((lines.isEmpty() ? "Next: " : "Or ") + step.purpose + ":", 0));
+            lines.add("  " + step.command);
         }
-        return problems.get(0).severity() == Severity.DATA_AT_RISK
-                || problems.get(0).evidence().get(0).findings().stream().allMatch(FindingType.UNUSED_VOLUME::matches);
+        return lines;
     }
 
-    private static List<String> next(String purpose, String command) {
-        return Stream.concat(Paragraphs.wrap("Next: " + purpose + ":", 0).stream(), Stream.of("  " + command))
+    private List<Step> steps() {
+        Optional<Problem> worst = outcome.diagnosis().worst();
+        if (worst.isPresent()) {
+            return after(worst.get());
+        } else if (outcome.result().survived()) {
+            return found(FindingType.EMPTY_VOLUME) ? List.of(testData()) : List.of();
+        }
+        return afterDoubt();
+    }
+
+    private List<Step> after(Problem worst) {
+        List<Step> steps = new ArrayList<>();
+        switch (worst.severity()) {
+            case DOES_NOT_START, NEVER_RECOVERS -> steps.add(change(worst, recovering()));
+            case LOSES_DATA -> {
+                steps.add(change(worst, recovering()));
+                if (FindingType.UNUSED_VOLUME.matches(worst.finding())) {
+                    steps.add(testData());
+                } else {
+                    asCache(worst).ifPresent(steps::add);
+                }
+            }
+            case DATA_AT_RISK -> {
+                steps.add(testData());
+                asCache(worst).ifPresent(steps::add);
+            }
+            // --recovery would hide its cause.
+            case AVOIDABLE_OUTAGE -> {
+                steps.add(change(worst, checkable()));
+                tolerate(worst).ifPresent(steps::add);
+            }
+            case SINGLE_HANG -> steps.add(change(worst, recovering()));
+            case SINGLE_DOWNTIME -> {
+                steps.add(new Step(
+                        "if it only has to come back by itself and with its data, accept the downtime", recovering()));
+                if (found(FindingType.EMPTY_VOLUME)) {
+                    steps.add(testData());
+                } else if (worst.changes().stream().anyMatch(AdviceKind.SECOND_INSTANCE::matches)) {
+                    steps.add(change(worst, checkable()));
+                }
+            }
+        }
+        return steps;
+    }
+
+    private List<Step> afterDoubt() {
+        if (found(FindingType.WORK_TOO_SHORT)) {
+            return List.of(new Step("if the work is always this short, only run it", typed.onlyStarting()));
+        } else if (found(FindingType.MISSING_SERVICE)) {
+            return List.of(new Step("add the job that has the missing service", typed.withFile("OTHER.nomad")));
+        } else if (found(FindingType.CLUSTER_TROUBLE) && !typed.settings().has(ClusterChoice.CLUSTER)) {
+            return List.of(new Step(
+                    "try again with less load on this host", checkable().with(ClusterChoice.PARALLEL, "1")));
+        } else if (hasRefusedWrites()) {
+            return List.of(new Step("if connections are proof enough, send no writes", checkable()), ownCheck());
+        } else if (found(FindingType.NOT_CHECKED) || found(FindingType.WORK_NOT_CHECKED)) {
+            return List.of(ownCheck(), new Step("only test that it starts", typed.onlyStarting()));
+        } else if (outcome.result().verdict() == Verdict.UNSUPPORTED) {
+            return List.of(new Step("see what this host lacks", "./nonet doctor"));
+        } else if (outcome.result().verdict() == Verdict.VACUOUS) {
+            return List.of(new Step("only test that it starts", typed.onlyStarting()));
+        }
+        Step again = new Step("remove the reason above, and try again", typed);
+        List<JobTried> all = Survival.byDisturbance(outcome.result().disturbances()).stream()
+                .map(Survival::together)
                 .toList();
+        List<String> passed = all.stream()
+                .filter(Survival::survived)
+                .map(JobTried::disturbance)
+                .toList();
+        return passed.isEmpty() || passed.size() == all.size()
+                ? List.of(again)
+                : List.of(
+                        again,
+                        new Step(
+                                "leave out what has no result",
+                                typed.with(TrialKeys.AGAINST, String.join(",", passed))));
+    }
+
+    private Step change(Problem problem, TryLine command) {
+        boolean isEditable =
+                outcome.jobs().stream().allMatch(job -> job.file().path().isPresent());
+        return mayFix
+                        && isEditable
+                        && !problem.changes().isEmpty()
+                        && problem.remedy().isEmpty()
+                ? new Step(
+                        "let Nonet try the changes, and write those that help into your file",
+                        command + " --fix --write")
+                : new Step("fix the first problem, and try again", command);
+    }
+
+    private Step testData() {
+        return new Step(
+                "test its data with two requests of its API, which write and read record {n}, such as",
+                recovering() + " --records 'PUT /PATH/{n} hello -> GET /PATH/{n}'");
+    }
+
+    private Step ownCheck() {
+        return new Step("give it a shell command that exits with 0 if the job works", typed + " --check 'COMMAND'");
+    }
+
+    /** Empty unless the problem's group has a service. */
+    private Optional<Step> asCache(Problem problem) {
+        Subject subject = problem.subject();
+        List<String> services = subject.service().map(List::of).orElseGet(() -> outcome.jobs().stream()
+                .flatMap(job -> job.model().lastingServices().stream()
+                        .filter(service -> service.job().equals(subject.job())
+                                && subject.group().equals(Optional.of(service.group())))
+                        .map(service -> job.file().withoutSecrets(service.name())))
+                .distinct()
+                .toList());
+        if (services.isEmpty() || FindingType.WORK_LOST.matches(problem.finding())) {
+            return Optional.empty();
+        }
+        TryLine command = recovering();
+        for (String service : services) {
+            command = command.with(TrialKeys.CACHE, service);
+        }
+        return Optional.of(new Step("if it is only a cache, let it lose its data", command));
+    }
+
+    /** An outage with a known cause or change should be fixed, and not accepted. */
+    private Optional<Step> tolerate(Problem problem) {
+        if (!problem.causes().isEmpty() || !problem.changes().isEmpty()) {
+            return Optional.empty();
+        }
+        if (problem.evidence().stream().allMatch(seen -> seen.details().stream().anyMatch(FindingType.RETRY::matches))
+                && !typed.settings().isOn(TrialKeys.RETRY)) {
+            return Optional.of(new Step(
+                    "if its callers repeat a failed request, say so",
+                    checkable().with(TrialKeys.RETRY, "true")));
+        }
+        // Half as much again, since outages vary from run to run.
+        return problem.evidence().stream()
+                .flatMap(seen -> seen.findings().stream())
+                .filter(FindingType.OUTAGE::matches)
+                .flatMap(outage -> outage.duration().stream())
+                .max(Comparator.naturalOrder())
+                .map(longest -> new Step(
+                        "accept an outage of this length",
+                        checkable().with(TrialKeys.MAX_OUTAGE, (longest.toSeconds() * 3 / 2 + 5) + "s")));
+    }
+
+    /** The command that also accepts the downtime of a single instance, if there was any. */
+    private TryLine recovering() {
+        return found(FindingType.SINGLE_DOWNTIME) ? checkable().with(TrialKeys.RECOVERY, "true") : checkable();
+    }
+
+    /** The command without the writes that a server has refused, which would leave each result inconclusive. */
+    private TryLine checkable() {
+        return hasRefusedWrites() ? typed.with(TrialKeys.NO_WRITES, "true") : typed;
+    }
+
+    private boolean hasRefusedWrites() {
+        return found(FindingType.NO_WRITES) && found(FindingType.NOT_SHOWN);
+    }
+
+    private boolean found(FindingType type) {
+        return outcome.result().disturbances().stream().anyMatch(type::isIn)
+                || outcome.result().otherFindings().stream().anyMatch(type::matches);
     }
 }

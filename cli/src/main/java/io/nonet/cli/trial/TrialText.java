@@ -59,15 +59,6 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         return lines;
     }
 
-    /** The same, and then what to run next after this command. */
-    List<String> lines(String command) {
-        List<JobTried> tried = outcome.result().disturbances();
-        return Stream.concat(
-                        lines().stream(),
-                        NextCommand.lines(tried, outcome.diagnosis().problems(), command).stream())
-                .toList();
-    }
-
     private String headline(boolean hasFailure) {
         List<JobTried> tried = outcome.result().disturbances();
         String verdict = "Result: " + OutcomeWords.result(outcome)

@@ -196,7 +196,7 @@ public final class TryCommand extends CliCommand {
         if (onlyExamines() && given.has(TrialKeys.FROM)) {
             throw wrong("--from: expected without --dry-run, which deploys nothing over it");
         }
-        fix.requireUsable(RequestReader.selection(given), files.stream().allMatch(JobPaths.INPUT::equals));
+        fix.requireUsable(files.stream().allMatch(JobPaths.INPUT::equals));
         reports.requireUsable(context, fix.isAsked());
         Frontend frontend = new TerminalFrontend(context, verbose);
         LooseFiles list = new LooseFiles(context.host(), frontend, given, topology, files, onlyExamines());
@@ -234,10 +234,7 @@ public final class TryCommand extends CliCommand {
                 if (arguments.size() != 1 || list.jobs().size() != 1) {
                     throw wrong("--fix: expected with a job file, or with the name of one job in nonet.yaml");
                 }
-                fix.requireUsable(
-                        RequestReader.selection(
-                                RequestReader.atDepth(list.jobs().get(0).settings(), dryRun)),
-                        false);
+                fix.requireUsable(false);
                 return fix(pipeline, list);
             }
             if (cloud.isChosen()) {
@@ -283,7 +280,8 @@ public final class TryCommand extends CliCommand {
 
     private int fix(Pipeline pipeline, JobList list) {
         Optional<String> jsonName = json ? Optional.of(arguments.get(0)) : Optional.empty();
-        return new FixRunner(context, list.host().folder(), fix.writes(), verbose, jsonName).run(pipeline.mendOne());
+        return new FixRunner(context, list.host().folder(), fix.writes(), verbose, jsonName, typed())
+                .run(pipeline.mendOne());
     }
 
     private int finishJobs(JobResults results, Repository list) {
@@ -332,12 +330,8 @@ public final class TryCommand extends CliCommand {
         return ExitCode.of(outcome);
     }
 
-    /** This command in Docker, without values that may be secret. */
-    private String typed() {
-        List<String> words = new ArrayList<>(arguments);
-        words.addAll(job.settings().words(TrialKeys.IN_FILE));
-        words.addAll(job.settings().words(List.of(ClusterChoice.CLUSTER, TopologyKeys.NO_CONFIG)));
-        return "./nonet try " + HumanText.commandLine(words);
+    private TryLine typed() {
+        return new TryLine(arguments, job.settings());
     }
 
     /** Prints what a person waits for. */
@@ -349,7 +343,8 @@ public final class TryCommand extends CliCommand {
             if (Terminal.printsToTerminal()) {
                 terminal.print("");
             }
-            new TrialText(trial, context.host()::shown, verbose).lines(typed()).forEach(terminal::print);
+            new TrialText(trial, context.host()::shown, verbose).lines().forEach(terminal::print);
+            new NextCommand(trial, typed(), true).lines().forEach(terminal::print);
         }
     }
 }

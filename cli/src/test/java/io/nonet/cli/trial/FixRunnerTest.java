@@ -16,6 +16,7 @@ import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.Pipeline;
 import io.nonet.pipeline.internal.Pipeline.Mending;
@@ -272,7 +273,13 @@ class FixRunnerTest {
         CliContext context = new CliContext(terminal.terminal(), Clock.systemUTC(), folder, Map.of(), () -> {
             throw new EnvironmentUnusableException("No engine.", "Start one.");
         });
-        return new FixRunner(context, ofJobs, writes, false, json ? Optional.of("web.nomad") : Optional.empty());
+        return new FixRunner(
+                context,
+                ofJobs,
+                writes,
+                false,
+                json ? Optional.of("web.nomad") : Optional.empty(),
+                new TryLine(List.of("web.nomad"), Settings.NONE));
     }
 
     private void apply(String diff) throws IOException {

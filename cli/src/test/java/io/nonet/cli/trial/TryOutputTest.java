@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.ReleasedJson;
 import io.nonet.cluster.RunRecord;
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -33,6 +34,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -229,19 +232,64 @@ class TryOutputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PINNED, try --recovery", "UNUSED_VOLUME, try --records", "NOT_BACK, report"})
-    void recoveryIsOfferedOnlyIfNothingIsWorse(FindingType other, String next) {
-        JobTried single = with(
+    @CsvSource(delimiter = '#', textBlock = """
+        FAILED       # OUTAGE SINGLE_DOWNTIME                     # --recovery
+        FAILED       # OUTAGE SINGLE_DOWNTIME NO_WRITES NOT_SHOWN # --recovery --no-writes
+        FAILED       # OUTAGE SINGLE_DOWNTIME OUT_OF_MEMORY       #
+        FAILED       # OUTAGE SINGLE_DOWNTIME UNMOUNTED_VOLUME    # --recovery --records
+        FAILED       # OUTAGE SINGLE_DOWNTIME EMPTY_VOLUME        # --recovery, --recovery --records
+        FAILED       # FAILED_REQUESTS RETRY                      # , --retry
+        INCONCLUSIVE # NOT_CHECKED                                # --check, --against
+        INCONCLUSIVE # CLUSTER_TROUBLE                            # --parallel
+        INCONCLUSIVE # NOT_SHOWN                                  #
+        """)
+    void theNextCommandsHaveAllOptionsThatAreMissing(Verdict verdict, String found, String options) {
+        JobTried tried = with(
                 "killed-task",
-                Verdict.FAILED,
-                FindingType.OUTAGE.finding("a silence"),
-                FindingType.SINGLE_DOWNTIME.finding("of one"),
-                other.finding("more"));
+                verdict,
+                Stream.of(found.split(" ", -1))
+                        .map(name -> FindingType.valueOf(name).finding("seen"))
+                        .toArray(Finding[]::new));
 
-        assertThat(new TrialText(TestingResults.outcome(result(List.of(single))), name -> name, false).lines("try"))
-                .last()
-                .asString()
-                .contains(next);
+        assertThat(nextOptions(tried)).containsExactly((options == null ? "" : options).split(", ", -1));
+    }
+
+    @Test
+    void aSingleInstanceThatLosesDataIsOfferedTheFixAndTheCacheWithItsDowntimeAccepted() {
+        var service = new JobTried.Subject("web", Optional.of("g"), Optional.empty(), Optional.of("redis"));
+        Finding lost = new Finding(
+                FindingType.WRITES_LOST.id(),
+                Finding.FAILURE,
+                "lost",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(service));
+        JobTried seen = with("killed-task", Verdict.FAILED, lost, FindingType.SINGLE_DOWNTIME.finding("down"));
+        JobTried advised = new JobTried(
+                seen.disturbance(),
+                seen.verdict(),
+                seen.reason(),
+                seen.requests(),
+                seen.failedRequests(),
+                seen.longestSilence(),
+                seen.backAfter(),
+                List.of(),
+                List.of(ADVICE),
+                seen.details());
+
+        assertThat(nextOptions(advised)).containsExactly("--recovery --fix --write", "--recovery --cache");
+    }
+
+    /** Those of each command that is offered. */
+    private static Stream<String> nextOptions(JobTried tried) {
+        TryLine typed = new TryLine(List.of("web.nomad"), Settings.NONE);
+        return new NextCommand(TestingResults.outcome(TestingResults.endedBefore(List.of(), tried)), typed, true)
+                .lines().stream()
+                        .filter(line -> line.contains(typed.toString()))
+                        .map(line -> Stream.of(line.split(" ", -1))
+                                .filter(word -> word.startsWith("--"))
+                                .collect(Collectors.joining(" ")));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.nonet.trial.testing;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -12,6 +13,7 @@ import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import io.nonet.trial.internal.run.TrialRequest;
@@ -41,6 +43,10 @@ public final class TestingTrials {
     public static final Fared UNKNOWN = new Fared(Verdict.INCONCLUSIVE, "", 0, List.of());
     public static final Fared DOES_NOT_START = new Fared(Verdict.FAILED, "", 0, List.of());
 
+    public static Fared startNeeds(String advice) {
+        return new Fared(Verdict.FAILED, "", 0, List.of(advice));
+    }
+
     public static Fared fails(String... advice) {
         return new Fared(Verdict.FAILED, "outage", 20, List.of(advice));
     }
@@ -57,12 +63,18 @@ public final class TestingTrials {
                 request.selection().all().stream().map(one -> one.label()).toList();
         done.add(String.join(" ", labels));
         List<JobTried> results = new ArrayList<>();
+        List<Diagnosis.Problem> starts = new ArrayList<>();
         List<Verdict> verdicts = new ArrayList<>();
         for (String label : labels) {
             for (JobFile job : files) {
                 Fared fared = world.of(job.hcl(), label);
                 verdicts.add(fared.verdict());
-                results.addAll(fared.equals(DOES_NOT_START) ? List.of() : List.of(result(job, label, fared)));
+                JobTried result = result(job, label, fared);
+                if (fared.verdict() == Verdict.FAILED && fared.failure().isEmpty()) {
+                    starts.add(failedStart(job, result.advice()));
+                } else {
+                    results.add(result);
+                }
             }
         }
         Verdict verdict = Stream.of(Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.PASSED)
@@ -70,11 +82,30 @@ public final class TestingTrials {
                 .findFirst()
                 .orElseThrow();
         return new TrialOutcome(
-                new TrialResult(verdict, "as the test says", results, List.of()),
+                Diagnoser.complete(new TrialResult(verdict, "as the test says", results, List.of()), starts),
                 End.JUDGED,
                 false,
                 files.stream().map(TestingTrials::parsed).toList(),
                 List.of(),
+                Optional.empty());
+    }
+
+    private static Diagnosis.Problem failedStart(JobFile job, List<Advice> advice) {
+        var seen = new Diagnosis.Evidence(
+                Diagnosis.Evidence.START,
+                List.of(FindingType.NOT_STARTED.finding("It ended.")),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        return new Diagnosis.Problem(
+                Diagnosis.Severity.DOES_NOT_START,
+                JobTried.Subject.ofJob(job.name()),
+                job.name(),
+                "does not start",
+                List.of(seen),
+                List.of(),
+                Optional.empty(),
+                advice,
                 Optional.empty());
     }
 

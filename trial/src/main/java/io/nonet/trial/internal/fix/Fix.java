@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Mends the files of a request by trials of copies. All its trials have one seed. For one use. */
 public final class Fix {
@@ -22,7 +25,9 @@ public final class Fix {
 
     private final TrialRequest request;
     private final JobCopies copies;
-    private final FixTrials trials;
+    private final Function<TrialRequest, TrialOutcome> trial;
+    private final Consumer<String> say;
+    private volatile Supplier<List<Change>> best = List::of;
 
     /**
      * Runs the first trial.
@@ -38,31 +43,49 @@ public final class Fix {
         this.request = request;
         this.before = trial.apply(request);
         this.copies = new JobCopies(request, before.jobs(), refusals);
-        this.trials =
-                new FixTrials(request.selection().asIn(before.result()), before, copies::with, (changes, some) -> {
-                    say.accept(announcement(changes, some));
-                    return trial.apply(request.with(copies.with(changes), some));
-                });
+        this.trial = trial;
+        this.say = say;
+    }
+
+    private TrialOutcome tryCopies(List<Change> changes, Selection some) {
+        say.accept(announcement(changes, some));
+        return trial.apply(request.with(copies.with(changes), some));
     }
 
     private static String announcement(List<Change> changes, Selection some) {
         String stanzas =
                 changes.stream().map(change -> change.advice().stanza()).collect(Collectors.joining(", "));
-        return "Fix: trying " + (changes.isEmpty() ? "the unchanged file" : "a copy with " + stanzas) + " against "
+        return "Fix: trying " + (changes.isEmpty() ? "the unchanged file" : "a copy with " + stanzas)
+                + (some.all().isEmpty() ? "" : " against ")
                 + some.all().stream().map(Disturbance::label).collect(Collectors.joining(", "));
     }
 
-    /** Runs the further trials, if a job has failed a disturbance. */
+    /** Runs the further trials: first until the jobs start, and then if one has failed a disturbance. */
     public FoundChanges search() {
-        return before.result().disturbances().stream().anyMatch(one -> one.verdict() == Verdict.FAILED)
-                ? new FixSearch(trials, copies::fileOf).run()
-                : FoundChanges.NOTHING;
+        FoundChanges toStart = new StartFix(copies, changes -> tryCopies(changes, request.selection())).search(before);
+        TrialOutcome started = toStart.after().orElse(before);
+        if (started.result().disturbances().stream().noneMatch(one -> one.verdict() == Verdict.FAILED)) {
+            return toStart;
+        }
+        UnaryOperator<List<Change>> all =
+                more -> Stream.concat(toStart.kept().stream(), more.stream()).toList();
+        FixTrials trials = new FixTrials(
+                request.selection().asIn(started.result()),
+                started,
+                all.andThen(copies::with),
+                (changes, some) -> tryCopies(all.apply(changes), some));
+        best = () -> all.apply(trials.best());
+        FoundChanges toSurvive = new FixSearch(trials, copies::fileOf).run();
+        return new FoundChanges(
+                Stream.concat(toStart.decisions().stream(), toSurvive.decisions().stream())
+                        .toList(),
+                toSurvive.after().or(toStart::after));
     }
 
     /** What a search that is not over has found. Any thread may ask. */
     public FoundChanges soFar() {
         return new FoundChanges(
-                trials.best().stream()
+                best.get().stream()
                         .map(change ->
                                 new Decision(change, Fate.KEPT, "It was in the best copy when the search ended."))
                         .toList(),

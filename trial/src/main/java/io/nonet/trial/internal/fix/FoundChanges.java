@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param after a trial of the kept changes with all disturbances; empty if none was kept, or the search has not got that far
  */
 public record FoundChanges(List<Decision> decisions, Optional<TrialOutcome> after) {
-    public static final FoundChanges NOTHING = new FoundChanges(List.of(), Optional.empty());
 
     public FoundChanges {
         decisions = List.copyOf(decisions);

@@ -53,11 +53,15 @@ record JobCopies(TrialRequest request, List<AdaptedJob> jobs, Map<Integer, Strin
     /** The number of the file that has a result's job. A secret may hide the name of the file or the id of the job. */
     int fileOf(JobTried result) {
         JobTried.Details details = result.details().orElseThrow();
+        return fileOf(details.file(), details.job());
+    }
+
+    int fileOf(String file, String job) {
         return IntStream.range(0, jobs.size())
                 .boxed()
                 .max(Comparator.comparing(
-                        (Integer i) -> likeness(request.files().get(i).name(), details.file())
-                                + likeness(jobs.get(i).spec().id(), details.job())))
+                        (Integer i) -> likeness(request.files().get(i).name(), file)
+                                + likeness(jobs.get(i).spec().id(), job)))
                 .orElseThrow();
     }
 

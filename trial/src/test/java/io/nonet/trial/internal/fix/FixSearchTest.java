@@ -19,6 +19,7 @@ import io.nonet.trial.testing.TestingTrials;
 import io.nonet.trial.testing.TestingTrials.World;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,24 @@ class FixSearchTest {
 
         assertThat(kept(fix)).containsExactly("delay");
         assertThat(fix.decisions().get(0).reason()).startsWith("The job does not run with it");
+    }
+
+    @Test
+    void fixesTheStartFirstAndThenTheDisturbances() {
+        FoundChanges fix = fix((text, disturbance) -> Stream.of("memory", "port")
+                .filter(line -> !text.contains(line))
+                .findFirst()
+                .map(TestingTrials::startNeeds)
+                .orElseGet(() -> drainNeeds(List.of("delay"), "delay").of(text, disturbance)));
+
+        assertThat(kept(fix)).containsExactly("memory", "port", "delay");
+        assertThat(fix.after().orElseThrow().result().survived()).isTrue();
+    }
+
+    @Test
+    void keepsNoChangeWithWhichTheJobStillDoesNotStart() {
+        assertThat(kept(fix((text, any) -> TestingTrials.startNeeds("port")))).isEmpty();
+        assertThat(trials.done).hasSize(2);
     }
 
     @Test

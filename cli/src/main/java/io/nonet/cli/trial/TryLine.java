@@ -1,0 +1,35 @@
+package io.nonet.cli.trial;
+
+import io.nonet.cli.command.HumanText;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.pipeline.internal.request.TrialKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A command line of {@code nonet try} to print. It runs in Docker, and has no value that may be secret. */
+record TryLine(List<String> arguments, Settings settings) {
+    TryLine with(Key key, String text) {
+        return new TryLine(arguments, settings.with(key, text));
+    }
+
+    TryLine withFile(String name) {
+        return new TryLine(Stream.concat(arguments.stream(), Stream.of(name)).toList(), settings);
+    }
+
+    /** The same without disturbances, and so without the options that need one. */
+    TryLine onlyStarting() {
+        return new TryLine(arguments, settings.without(TrialKeys.NEED_DISTURBANCE)).with(TrialKeys.AGAINST, "none");
+    }
+
+    @Override
+    public String toString() {
+        List<String> words = new ArrayList<>(arguments);
+        words.addAll(settings.words(TrialKeys.IN_FILE));
+        words.addAll(settings.words(List.of(ClusterChoice.CLUSTER, TopologyKeys.NO_CONFIG)));
+        return "./nonet try " + HumanText.commandLine(words);
+    }
+}
