@@ -15,7 +15,7 @@ public final class RepositoryMarkdown {
     private static final int MOST_ROWS = 30;
 
     private static final int MOST_FINDINGS = 10;
-    private static final int LONGEST_FINDING = 2500;
+    private static final int LONGEST_FINDING = 2200;
     private static final int LONGEST_CELL = 200;
     private static final int LONGEST_ACCEPTED = 5000;
     private static final int LONGEST_SUMMARY = 64_000;

@@ -40,7 +40,7 @@ public record Obstacle(
         return new Obstacle(text, text, List.of(), Optional.empty(), Optional.of(language), List.of());
     }
 
-    /** @param errors those of Nomad's validation, each in a line */
+    /** For the errors of Nomad's validation, each in a line */
     public static Obstacle ofInvalidJob(String errors) {
         return ofParts(
                 INVALID + errors,
@@ -54,7 +54,7 @@ public record Obstacle(
                 reasons);
     }
 
-    /** @param text tells all parts at once */
+    /** A list whose text tells all parts at once. */
     public static Obstacle ofParts(String text, List<Obstacle> parts) {
         return new Obstacle(
                 text,

@@ -39,9 +39,8 @@ public record Accepted(List<String> findings, List<String> against, String text,
         if (text.equals(subject)) {
             return true;
         }
-        return DISTURBANCES.contains(step) && SUBJECT.matcher(text).matches()
-                ? namesSubjectOf(whole)
-                : inOneLine(whole).contains(inOneLine(text));
+        boolean isSubject = DISTURBANCES.contains(step) && SUBJECT.matcher(text).matches();
+        return isSubject ? namesSubjectOf(whole) : inOneLine(whole).contains(inOneLine(text));
     }
 
     /** Whether its text is such as {@code service web}, and a failure has these words. Neither {@code service web-2} nor a cause counts. */
@@ -52,8 +51,11 @@ public record Accepted(List<String> findings, List<String> against, String text,
                         .find();
     }
 
-    /** The innermost block of a failure, such as {@code service web}; empty if it is about the whole job. */
+    /** The dependency or else the innermost block of a failure, such as {@code service web}; empty if it is about the whole job. */
     public static String subjectOf(Finding failure) {
+        if (failure.call().isPresent()) {
+            return "service " + failure.call().get().to();
+        }
         return failure.subject()
                 .flatMap(subject -> subject.service()
                         .map("service "::concat)

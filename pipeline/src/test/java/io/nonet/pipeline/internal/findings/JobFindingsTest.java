@@ -151,7 +151,9 @@ class JobFindingsTest {
                 Verdict.FAILED,
                 result("lost-client", Verdict.FAILED, outages, List.of()));
 
-        assertThat(report.findings()).map(JobFinding::isOpen).containsExactly(false, true);
+        assertThat(report.findings())
+                .extracting(JobFinding::text, JobFinding::isOpen)
+                .containsExactly(tuple("service web-2 was down", true), tuple("service web was down", false));
     }
 
     @Test
