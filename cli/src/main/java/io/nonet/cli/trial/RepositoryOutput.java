@@ -55,9 +55,23 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         lines.addAll(Paragraphs.list(
                 "Accepted:",
                 report.jobs().stream().flatMap(RepositoryOutput::accepted).toList()));
+        lines.addAll(Paragraphs.list(
+                "Suspicions:", report.jobs().stream().flatMap(this::suspicions).toList()));
         lines.addAll(Paragraphs.list("Not checked:", report.notChecked()));
         page.ifPresent(path -> lines.addAll(List.of("", "report: " + path)));
         return lines;
+    }
+
+    /** The worst of a dry run, so that many jobs fit on a screen. */
+    private Stream<String> suspicions(JobReport job) {
+        return results.dryRunsOf(job.name()).orElse(List.of()).stream()
+                .flatMap(run -> run.suspicions().stream())
+                .limit(isVerbose ? Long.MAX_VALUE : 1)
+                .map(suspicion ->
+                        suspicion
+                                        .location()
+                                        .map(at -> shown(job, at.file()) + ":" + at.line())
+                                        .orElse(job.name()) + ": " + suspicion.text());
     }
 
     private List<String> findings(JobReport job) {

@@ -10,9 +10,8 @@ import java.util.stream.Stream;
  *
  * @param ports those of {@code EXPOSE}, in ascending order
  * @param volumes the paths of {@code VOLUME}
- * @param user that of {@code USER}; empty without one
  */
-public record ImageConfig(List<Integer> ports, List<String> volumes, String user) {
+public record ImageConfig(List<Integer> ports, List<String> volumes) {
     public ImageConfig {
         ports = ports.stream().distinct().sorted().toList();
         volumes = List.copyOf(volumes);
@@ -25,15 +24,10 @@ public record ImageConfig(List<Integer> ports, List<String> volumes, String user
                         .filter(port -> port.matches("\\d{1,5}(/\\w+)?"))
                         .map(port -> Integer.parseInt(port.replaceFirst("/.*", "")))
                         .toList(),
-                keys(config.path("Volumes")).toList(),
-                config.path("User").asText(""));
+                keys(config.path("Volumes")).toList());
     }
 
     private static Stream<String> keys(JsonNode object) {
         return object.properties().stream().map(Map.Entry::getKey);
-    }
-
-    public boolean runsAsRoot() {
-        return user.matches("(|0|root)(:.*)?");
     }
 }

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 
 /** Compares the ports that the services of a group use with those that its containers get, and that their images expose. */
 record PortSuspicions(GroupBlock group, Function<TaskBlock, Optional<ImageConfig>> images) {
-    private static final int FIRST_UNPRIVILEGED = 1024;
 
     List<Finding> all() {
         List<Finding> found = new ArrayList<>();
@@ -64,12 +63,7 @@ record PortSuspicions(GroupBlock group, Function<TaskBlock, Optional<ImageConfig
         if (!exposed.contains(target) && tasks.stream().noneMatch(task -> mayBeTold(task, port, target))) {
             return Optional.of(mismatch(port, target, exposed, isOnHost ? "static" : "to"));
         }
-        boolean lacksRoot = known.stream().noneMatch(ImageConfig::runsAsRoot)
-                && tasks.stream().noneMatch(TaskBlock::hasUser);
-        if (isOnHost && lacksRoot && port.isStatic() && target < FIRST_UNPRIVILEGED) {
-            return Optional.of("The image runs as user " + known.get(0).user() + ", who may not open port " + target
-                    + " in the host's network.");
-        }
+
         return Optional.empty();
     }
 

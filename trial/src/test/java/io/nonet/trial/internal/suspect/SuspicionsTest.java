@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SuspicionsTest {
-    private static final ImageConfig IMAGE = new ImageConfig(List.of(80), List.of("/var/db/"), "app");
+    private static final ImageConfig IMAGE = new ImageConfig(List.of(80), List.of("/var/db/"));
     private static final Suspicions OF_START = new Suspicions(Limits.DEFAULT, true, task -> Optional.of(IMAGE));
     private static final String SERVICE =
             "'Services': [{'Name': 'web', 'PortLabel': 'p', 'Checks': [{'Type': 'tcp'}]}]";
@@ -32,7 +32,7 @@ class SuspicionsTest {
         bridge | 'To': 0     | 'args': ['${NOMAD_PORT_peer}']               | to = 80
         host   | 'To': 80    | 'network_mode': 'host'                       | static = 80
         host   | 'To': 80    | 'image': 'a'                                 | ports = ["p"]
-        host   | 'Value': 80 | 'network_mode': 'host'                       | user app
+        host   | 'Value': 80 | 'network_mode': 'host'                       |
         host   | 'To': 80    | 'ports': ['p']                               |
         host   | 'Value': 80 | 'ports': ['p']                               |
         bridge | 'To': 80    | 'image': 'a'                                 |
