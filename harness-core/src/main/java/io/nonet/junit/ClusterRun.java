@@ -95,6 +95,11 @@ public final class ClusterRun implements AutoCloseable {
         return run.folder();
     }
 
+    /** Lets the caller record what it knows if the process is stopped, just before that ends the run. Any thread may call the action. */
+    public void beforeInterrupt(Runnable action) {
+        run.beforeInterrupt(action);
+    }
+
     /**
      * Launches or resets the cluster, and returns it once it is ready. Call it once.
      *

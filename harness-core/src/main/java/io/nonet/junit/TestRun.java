@@ -41,6 +41,7 @@ final class TestRun implements LaunchFailure {
     private volatile @Nullable Cluster cluster;
     private volatile Runnable giveBack = () -> {};
     private volatile Consumer<Cluster> beforeEnd = any -> {};
+    private volatile Runnable beforeInterrupt = () -> {};
     private volatile Optional<Supplier<List<TestFailure>>> atExit = Optional.empty();
     private boolean isRecorded;
     private volatile boolean isGivenBack;
@@ -62,6 +63,10 @@ final class TestRun implements LaunchFailure {
     /** Lets its cluster record something just before the verdict. */
     void beforeEnd(Consumer<Cluster> action) {
         beforeEnd = action;
+    }
+
+    void beforeInterrupt(Runnable action) {
+        beforeInterrupt = action;
     }
 
     Cluster cluster() {
@@ -205,6 +210,12 @@ final class TestRun implements LaunchFailure {
 
     /** Ends the record because the process is being stopped; does nothing if it has a verdict. */
     void recordInterrupt() {
+        try {
+            beforeInterrupt.run();
+        } catch (RuntimeException e) {
+            // The cluster must still be removed.
+            LOG.warn("Cannot record what was known at the interrupt", e);
+        }
         record.finish(Verdict.INCONCLUSIVE, INTERRUPTED);
     }
 

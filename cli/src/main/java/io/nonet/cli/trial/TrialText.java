@@ -167,7 +167,9 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         boolean isToldAsProblem = result.diagnosis().problems().stream()
                 .anyMatch(problem -> problem.disturbances().contains(Evidence.START));
         if (isToldAsProblem) {
-            return Stream.of();
+            return result.otherFindings().stream()
+                    .filter(finding -> !FindingType.NOT_STARTED.matches(finding))
+                    .map(Finding::text);
         }
         return result.disturbances().isEmpty()
                 ? Stream.of(result.reason())

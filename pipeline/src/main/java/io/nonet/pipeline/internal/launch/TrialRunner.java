@@ -7,10 +7,13 @@ import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StockDifference;
+import io.nonet.observe.RunFileException;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
@@ -237,6 +240,8 @@ public final class TrialRunner {
                 : ClusterRun.begin(host.folder(), shape, running, name, title, request.seed(), command);
         RecordedCluster cluster = new RecordedCluster(run, running.isEmpty(), share, turn, progress, news);
         clusters.add(cluster);
+        run.beforeInterrupt(
+                () -> keep(soFar(ErrorKind.INCONCLUSIVE, "interrupted").diagnosis()));
         report.add(run.folder().path());
         clusters.get(0).folder().makeLatest();
         return cluster;
@@ -268,7 +273,9 @@ public final class TrialRunner {
             if (ErrorKind.of(e) == ErrorKind.BUG) {
                 throw e;
             }
-            return soFar(ErrorKind.of(e), Story.reason(e));
+            TrialOutcome found = soFar(ErrorKind.of(e), Story.reason(e));
+            keep(found.diagnosis());
+            return found;
         } finally {
             progress.end();
         }
@@ -294,6 +301,19 @@ public final class TrialRunner {
         return outcome(
                 new Ending(ending.verdict(), hidden, ending.type(), ofStart).result(tried, List.copyOf(warnings)),
                 end(kind));
+    }
+
+    /** Records the problems of a trial that has not got to its end. Safe to repeat. */
+    private synchronized void keep(Diagnosis diagnosis) {
+        Timeline first = clusters.get(0).timeline();
+        if (!diagnosis.equals(Diagnosis.NONE)
+                && first.snapshot().values(Diagnosed.class).isEmpty()) {
+            try {
+                first.record(new Diagnosed(diagnosis));
+            } catch (RunFileException e) {
+                host.say("nonet: the report lacks the problems: " + Story.reason(e));
+            }
+        }
     }
 
     /** The outcome of a trial that has ended with an exception, and has no results. */
