@@ -112,7 +112,7 @@ public final class Redaction {
 
     /** The observation without secrets in any of its texts; the same object if no secrets are known. */
     @SuppressWarnings("unchecked") // a record is replaced with one of its own class
-    <T extends Observation> T applyTo(T observation) {
+    public <T extends Observation> T applyTo(T observation) {
         return secrets.isEmpty() ? observation : (T) requireNonNull(redacted(observation));
     }
 

@@ -1,5 +1,7 @@
 package io.nonet.client.nomad;
 
+import io.nonet.client.internal.MayBeAbsent;
+
 /**
  * The last result of a health check of a service with provider {@code nomad}.
  *
@@ -7,5 +9,17 @@ package io.nonet.client.nomad;
  * @param mode {@code healthiness}, or {@code readiness} if deployments ignore it
  * @param status {@code success}, {@code failure} or {@code pending}
  * @param output why it failed, or what was answered
+ * @param statusCode that of an HTTP response; 0 without one
  */
-public record AllocationCheck(String check, String service, String mode, String status, String output) {}
+public record AllocationCheck(
+        String check,
+        String service,
+        String mode,
+        String status,
+        String output,
+        @MayBeAbsent int statusCode) {
+    /** One without an HTTP response. */
+    public AllocationCheck(String check, String service, String mode, String status, String output) {
+        this(check, service, mode, status, output, 0);
+    }
+}

@@ -35,6 +35,10 @@ public enum AdviceKind {
     HOSTNAME("hostname"),
     SAVE_FIRST("args"),
     CHANGE_MODE("change_mode"),
+    PORT_TO("to"),
+    STATIC_PORT("static"),
+    PUBLISHED_PORTS("ports"),
+    SIDECAR("sidecar"),
     MEMORY("memory");
 
     private final String stanza;

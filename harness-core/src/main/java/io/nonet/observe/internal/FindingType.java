@@ -465,6 +465,26 @@ public enum FindingType {
             Accept.NO,
             "A task could not listen, because its port was in use.",
             "Declare the port in `network`, and listen on `NOMAD_PORT_<label>`."),
+    CLOSED_PORT(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A check calls a port on which no task listens. The text says where the task listens instead.",
+            "Let the task listen on 0.0.0.0. For a container, set the port's `to`, and list the port in `ports`."),
+    FAILING_CHECK(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A check of a task that runs has not passed since its start. The text has its last response.",
+            "Correct the check, or what the task complains of."),
+    TASK_WAITS(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad has not started a task, since a template lacks its data or a prestart task has not ended.",
+            "Supply the data, or let the prestart task end."),
+    MISSED_DEADLINE(
+            Gravity.CAUSE,
+            Accept.NO,
+            "An instance was not healthy for its `min_healthy_time` before its `healthy_deadline`.",
+            "Raise `healthy_deadline` if the task only needs more time."),
     OUT_OF_MEMORY(Gravity.CAUSE, Accept.NO, "The kernel killed a task for lack of memory.", "Raise its `memory`."),
     VAULT_LOGIN(
             Gravity.CAUSE,

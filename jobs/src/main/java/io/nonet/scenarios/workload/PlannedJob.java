@@ -261,12 +261,10 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
             plan = file.plan(cluster.nomad(), spec);
         }
         if (!plan.isPlaceable()) {
-            throw new JobFileException(file.name() + ": Nomad cannot place all allocations of job " + spec.id() + ":"
-                    + plan.failedGroups().entrySet().stream()
-                            .map(group ->
-                                    "\n  - group " + group.getKey() + ": " + Placement.error(spec, group.getValue()))
-                            .collect(Collectors.joining()));
+            throw new JobFileException(
+                    Placement.obstacle(spec, job.model(), plan.failedGroups()).prefixed(file.name() + ": "));
         }
+
         Map<String, Integer> counts = new HashMap<>();
         for (GroupBlock group : job.model().groups()) {
             String name = group.name();

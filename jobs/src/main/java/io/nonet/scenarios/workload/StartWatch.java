@@ -162,20 +162,8 @@ public final class StartWatch {
         String message = EventType.EXIT.matches(task.cause())
                 ? subject + " ended: " + task.cause().displayMessage() + lastLines(task)
                 : subject + " cannot start: " + task.cause().displayMessage()
-                        + advice(task.cause().displayMessage());
+                        + EventType.howToSupply(task.cause()).map("\n"::concat).orElse("");
         return job.cluster().timeline().redaction().apply(message);
-    }
-
-    private static String advice(String reason) {
-        if (reason.contains("vault.read(")) {
-            return "\nThe job waits for a secret: set it with --secret PATH/KEY=VALUE, or in VaultNeeds.";
-        }
-        if (reason.contains("kv.block(")) {
-            return "\nThe job waits for a Consul key: set it with --key PATH=VALUE, or in JobNeeds.";
-        }
-        return reason.contains("nomad.var")
-                ? "\nThe job waits for a Nomad variable: set it with --nomad-variable PATH/ITEM=VALUE, or in JobNeeds."
-                : "";
     }
 
     private String lastLines(StoppedTask task) {

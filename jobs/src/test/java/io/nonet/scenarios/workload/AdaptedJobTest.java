@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.topology.Topology;
@@ -109,19 +107,6 @@ class AdaptedJobTest {
         assertThat(job.obstacles(OFFLINE)).isEmpty();
         assertThat(job.spec().json().toString()).doesNotContain("db.example", "https", "TLSSkipVerify");
         assertThat(job.substitutes().madeUp()).hasSize(3);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        'image': 'a'           | 1
-        'ports': ['web']       | 0
-        'network_mode': 'host' | 0""")
-    void aCheckedPortThatNoContainerGetsIsNamed(String settings, int closed) {
-        JobSpec spec = TestingJob.job("""
-        {'Networks': [{'DynamicPorts': [{'Label': 'web'}]}], 'Services': [{'PortLabel': 'web', 'Checks': [{'Type': 'tcp'}]}],
-         'Tasks': [{'Driver': 'docker', 'Config': {%s}}]}""".formatted(settings));
-
-        assertThat(ClosedPorts.of(JobModel.of(spec))).hasSize(closed);
     }
 
     @Test

@@ -13,6 +13,7 @@ public enum EventType {
     DOWNLOADING_ARTIFACTS("Downloading Artifacts"),
     FAILED_DOWNLOAD("Failed Artifact Download"),
     FAILED_VALIDATION("Failed Validation"),
+    FAILED_HOOK("Task hook failed"),
     DRIVER_FAILURE("Driver Failure"),
     CANNOT_START("Driver Failure|Setup Failure|Failed Artifact Download"),
     PULLING_IMAGE("Driver", "^Downloading image"),
@@ -100,6 +101,21 @@ public enum EventType {
                 .replaceFirst("(?s).*\\bErrors:\\s*\\*", "")
                 .replaceAll("\\s+", " ")
                 .strip();
+    }
+
+    /** How to give a template the data that this event names; empty if it names none. */
+    public static Optional<String> howToSupply(Event event) {
+        String reason = event.displayMessage();
+        if (reason.contains("vault.read(")) {
+            return Optional.of("The job waits for a secret: set it with --secret PATH/KEY=VALUE, or in VaultNeeds.");
+        }
+        if (reason.contains("kv.block(")) {
+            return Optional.of("The job waits for a Consul key: set it with --key PATH=VALUE, or in JobNeeds.");
+        }
+        return reason.contains("nomad.var")
+                ? Optional.of(
+                        "The job waits for a Nomad variable: set it with --nomad-variable PATH/ITEM=VALUE, or in JobNeeds.")
+                : Optional.empty();
     }
 
     private static String detail(Event event, String name) {

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.launch;
 
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.ProblemWords;
@@ -94,6 +95,14 @@ final class EarlyNews {
     private static List<List<?>> marks(Problem problem) {
         List<List<?>> marks = new ArrayList<>();
         marks.add(List.of(problem.subject(), problem.title()));
+        if (problem.severity() == Severity.DOES_NOT_START) {
+            marks.add(List.of(
+                    problem.subject(),
+                    problem.location(),
+                    problem.remedy(),
+                    problem.changes(),
+                    problem.causes().stream().map(Finding::id).toList()));
+        }
         for (Evidence seen : problem.evidence()) {
             if (!seen.disturbance().equals(Evidence.START)) {
                 marks.add(List.of(problem.severity(), problem.subject().job(), seen.disturbance(), seen.findings()));

@@ -12,6 +12,7 @@ import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TrialCluster;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,6 +87,11 @@ final class RecordedCluster implements TrialCluster {
 
     Optional<String> waitsFor() {
         return lane.waitsFor();
+    }
+
+    @Override
+    public Optional<Path> keep(String name, String text) {
+        return Optional.of(folder().attach(name, text, timeline().redaction()));
     }
 
     @Override

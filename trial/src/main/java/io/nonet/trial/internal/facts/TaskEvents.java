@@ -95,6 +95,15 @@ public record TaskEvents(Group group, List<TaskEvent> all) {
         return all.stream().filter(this::isFailure).findFirst();
     }
 
+    /** Each time that a task ended by itself, could not start, or was refused by its driver. */
+    public List<TaskEvent> failedStarts() {
+        List<TaskEvent> failures = all.stream()
+                .filter(one -> isFailure(one) || one.is(EventType.FAILED_VALIDATION))
+                .toList();
+        // A hook also fails when its task is killed for another failure.
+        return failures.isEmpty() ? of(EventType.FAILED_HOOK).toList() : failures;
+    }
+
     private boolean isFailure(TaskEvent one) {
         return one.is(EventType.CANNOT_START)
                 || one.is(EventType.TEMPLATE_FAILED)

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.start.CheckAnswer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ public final class Outlook {
         int ownKills;
         long asked = since;
         List<CheckAnswer> answers = List.of();
-        Optional<String> error = Optional.empty();
+        Optional<Integer> error = Optional.empty();
         long errorSince = since;
     }
 
@@ -82,7 +83,7 @@ public final class Outlook {
         return watched.values().stream()
                 .filter(own -> !own.answers.isEmpty())
                 .min(Comparator.comparingLong(own -> own.since))
-                .map(own -> CheckAnswer.lines(own.answers))
+                .map(own -> CheckAnswers.lines(own.answers))
                 .orElse("");
     }
 
@@ -105,8 +106,8 @@ public final class Outlook {
         own.ownKills += wasKilled && !mayWait ? 1 : 0;
         if (timeline.since(own.asked).compareTo(BETWEEN_QUESTIONS) >= 0) {
             own.asked = timeline.nanos();
-            List<CheckAnswer> answers = CheckAnswer.of(job, allocation);
-            Optional<String> error =
+            List<CheckAnswer> answers = CheckAnswers.of(job, allocation);
+            Optional<Integer> error =
                     answers.stream().flatMap(one -> one.error().stream()).findFirst();
             if (mayWait || !error.equals(own.error)) {
                 own.errorSince = own.asked;

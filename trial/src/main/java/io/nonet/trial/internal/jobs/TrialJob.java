@@ -246,7 +246,7 @@ public final class TrialJob {
     public String checkAnswers() {
         return running.running().stream()
                 .sorted(Comparator.comparingLong(Allocation::createIndex).reversed())
-                .map(allocation -> CheckAnswer.lines(CheckAnswer.of(this, allocation)))
+                .map(allocation -> CheckAnswers.lines(CheckAnswers.of(this, allocation)))
                 .filter(lines -> !lines.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -1,14 +1,12 @@
 package io.nonet.trial.internal.jobs;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.AllocationHealth;
@@ -36,14 +34,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
 public final class TrialJobs {
     private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
+    private static final int MOST_RELAPSES = 3;
 
     /** In the order of their files, each in the version that runs or is being rolled out. */
     public final List<TrialJob> all;
@@ -232,6 +231,21 @@ public final class TrialJobs {
         return waves;
     }
 
+    /** Watches a start more closely than its waits do. An exception of its own ends the start. */
+    public interface StartObserver {
+        /** A job was submitted, or its work was launched. */
+        default void submitted(TrialJob job) {}
+
+        /** Is called again and again while a job lacks something. */
+        default void look() {}
+
+        /** Returns once Nomad knows of each task that has ended. */
+        default void awaitReports() {}
+    }
+
+    /** A job that does not start, with what its wait has missed. */
+    public record NotStarted(TrialJob job, String reason) {}
+
     /**
      * Starts the jobs, and waits until they have stayed up and are deployed, or are done if they are batch jobs.
      *
@@ -239,65 +253,79 @@ public final class TrialJobs {
      * @return why a job does not start; empty if all did
      * @throws JobFileException if the cluster has no room for all jobs together
      */
-    public Optional<String> start(Collection<ServiceProbe> probes) {
+    public Optional<NotStarted> start(Collection<ServiceProbe> probes, StartObserver observer) {
         Map<TrialJob, StartWatch> watches = new LinkedHashMap<>();
         for (List<TrialJob> wave : waves(all, TrialJob::looksUp)) {
             wave.forEach(job -> story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec())));
+            wave.forEach(observer::submitted);
             for (TrialJob job : wave) {
-                Optional<String> problem =
-                        job.isBatch() ? awaitEnd(job) : awaitStart(job, watches.computeIfAbsent(job, this::watch));
+                Optional<String> problem = job.isBatch()
+                        ? awaitEnd(job, observer)
+                        : awaitStart(job, watches.computeIfAbsent(job, this::watch), observer);
                 if (problem.isPresent()) {
-                    return Optional.of(failedStart(job, problem.get()));
+                    return Optional.of(new NotStarted(job, problem.get()));
                 }
             }
         }
         return watches.isEmpty()
                 ? Optional.empty()
-                : new TrialJobs(cluster, timers, List.copyOf(watches.keySet())).awaitDeployed(watches, probes);
+                : new TrialJobs(cluster, timers, List.copyOf(watches.keySet()))
+                        .awaitDeployed(watches, probes, observer);
     }
 
     private StartWatch watch(TrialJob job) {
         return new StartWatch(job.running, words -> story.step(words, () -> {}));
     }
 
-    private static String failedStart(TrialJob job, String problem) {
-        return "Job " + job.id() + (job.isBatch() ? " does not complete: " : " does not start: ") + problem
-                + ClosedPorts.of(job.model).stream()
-                        .map(sentence -> "\n" + sentence)
-                        .collect(Collectors.joining());
+    /** Waits until jobs that have looked healthy once have stayed up, and Nomad agrees. Returns why they have not. */
+    private Optional<NotStarted> awaitDeployed(
+            Map<TrialJob, StartWatch> watches, Collection<ServiceProbe> probes, StartObserver observer) {
+        Optional<NotStarted> problem = awaitStable(watches, probes, observer);
+        if (problem.isPresent()) {
+            return problem;
+        }
+        all.stream().filter(job -> !job.deploymentMayHang()).forEach(this::awaitDeploymentEnd);
+        // A task may have ended meanwhile, or before: a busy client reports that late.
+        for (int relapses = 0; problem.isEmpty(); relapses++) {
+            observer.awaitReports();
+            Optional<NotStarted> relapse =
+                    firstWith(job -> job.shortcomings().or(() -> job.unproven(job.running.health())));
+            if (relapse.isEmpty()) {
+                return firstWith(TrialJob::refusedInstance);
+            }
+            problem = relapses < MOST_RELAPSES ? awaitStable(watches, probes, observer) : relapse;
+        }
+        return problem;
     }
 
-    /** Waits until jobs that have looked healthy once have stayed up, and Nomad agrees. Returns why they have not. */
-    private Optional<String> awaitDeployed(Map<TrialJob, StartWatch> watches, Collection<ServiceProbe> probes) {
+    private Optional<NotStarted> firstWith(Function<TrialJob, Optional<String>> lack) {
+        return all.stream()
+                .flatMap(job -> lack.apply(job).map(words -> new NotStarted(job, words)).stream())
+                .findFirst();
+    }
+
+    private Optional<NotStarted> awaitStable(
+            Map<TrialJob, StartWatch> watches, Collection<ServiceProbe> probes, StartObserver observer) {
         long now = cluster.timeline().nanos();
-        AtomicReference<String> givenUp = new AtomicReference<>();
-        Optional<String> problem =
-                awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY, probes, () -> now, job -> {
-                    try {
+        AtomicReference<TrialJob> unhealthy = new AtomicReference<>(all.get(0));
+        Optional<String> problem;
+        try {
+            problem = awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY, probes, () -> now, job -> {
+                        unhealthy.set(job);
                         requireNonNull(watches.get(job)).look();
-                    } catch (TaskEndedException e) {
-                        givenUp.set(failedStart(job, Story.reason(e)));
-                        throw new GivenUp(Story.reason(e));
-                    }
-                });
-        if (problem.isPresent()) {
-            return Optional.of(requireNonNullElse(givenUp.get(), "The job does not stay healthy: " + problem.get()));
+                        observer.look();
+                    })
+                    .map("it does not stay healthy: "::concat);
+        } catch (TaskEndedException e) {
+            problem = Optional.of(Story.reason(e));
         }
-        for (TrialJob job : all) {
-            if (!job.deploymentMayHang()) {
-                awaitDeploymentEnd(job);
-            }
-            Optional<String> refusal = job.refusedInstance();
-            if (refusal.isPresent()) {
-                return Optional.of(failedStart(job, refusal.get()));
-            }
-        }
-        return Optional.empty();
+        return problem.map(words -> new NotStarted(requireNonNull(unhealthy.get()), words));
     }
 
     /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
-    private Optional<String> awaitEnd(TrialJob job) {
+    private Optional<String> awaitEnd(TrialJob job, StartObserver observer) {
         RunningJob work = story.step("start the work of job " + job.id(), () -> job.running.work(job.dispatch));
+        observer.submitted(new TrialJob(job, work));
         long began = cluster.timeline().nanos();
         AtomicReference<String> lastReport = new AtomicReference<>("");
         StartWatch watch = new StartWatch(work, words -> story.step(words, () -> lastReport.set(". " + words)));
@@ -306,6 +334,7 @@ public final class TrialJobs {
                 // Before the look, which then explains a failure.
                 boolean isOver = work.isOver();
                 watch.look();
+                observer.look();
                 long complete = work.allocations().stream()
                         .filter(one -> one.clientStatus().equals("complete"))
                         .count();
@@ -326,7 +355,7 @@ public final class TrialJobs {
         }
     }
 
-    private Optional<String> awaitStart(TrialJob job, StartWatch watch) {
+    private Optional<String> awaitStart(TrialJob job, StartWatch watch, StartObserver observer) {
         Duration limit = Collections.max(List.of(Waits.RECOVERY, job.startLimit));
         Outlook outlook =
                 new Outlook(job, any -> true, limit.plusSeconds(job.count()).plus(Polling.SOON));
@@ -335,6 +364,7 @@ public final class TrialJobs {
             Duration stableFor = all.size() == 1 ? Duration.ZERO : Duration.ofSeconds(1);
             return waits.until("job " + job.id() + " is healthy", limit.plusSeconds(job.count()), stableFor, () -> {
                         watch.look();
+                        observer.look();
                         job.unplaced().forEach((group, reason) -> {
                             throw new JobFileException(
                                     job.file + ": Nomad cannot place " + group + " beside the other jobs: " + reason);

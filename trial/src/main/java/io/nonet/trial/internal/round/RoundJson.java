@@ -92,6 +92,16 @@ public final class RoundJson {
         return MAPPER.convertValue(fields, RoundRecord.class);
     }
 
+    /** Another value with parts of rounds as JSON, without secrets. */
+    public static String text(Record value, Redaction redaction) {
+        return withTexts(MAPPER.valueToTree(value), redaction::apply).toString();
+    }
+
+    /** Reads {@link #text}. */
+    public static <T extends Record> T read(String text, Class<T> type) throws IOException {
+        return MAPPER.readValue(text, type);
+    }
+
     /** Changes the names of fields, too: those of maps are paths and names. */
     private static JsonNode withTexts(JsonNode json, UnaryOperator<String> change) {
         if (json.isArray()) {

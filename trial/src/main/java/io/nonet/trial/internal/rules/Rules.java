@@ -87,7 +87,7 @@ public final class Rules {
             new SlowPowerOn(),
             new LeftOver());
 
-    static final Rule<TaskFacts> TASK_CAUSES = all(
+    private static final Rule<TaskFacts> TASK_CAUSES = all(
             new TemplateRestart(),
             new CheckRestart(),
             new VaultLogin(),

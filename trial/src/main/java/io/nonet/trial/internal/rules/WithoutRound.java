@@ -6,8 +6,6 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
-import io.nonet.trial.internal.facts.TaskEvents;
-import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
@@ -26,20 +24,6 @@ import java.util.stream.Stream;
 /** Applies some of the rules where there is no record of a round. */
 public final class WithoutRound {
     private WithoutRound() {}
-
-    /**
-     * The causes of a start that has failed, in sentences.
-     *
-     * @param told what the result says already; an event that it quotes is not told again
-     */
-    public static List<String> causes(TaskEvents events, List<String> output, String told) {
-        Report report = Report.of(Rules.TASK_CAUSES, new TaskFacts(events, output, Set.of()));
-        if (events.firstFailure().stream().anyMatch(end -> told.contains(end.message()))
-                && (output.isEmpty() || told.contains(output.get(output.size() - 1)))) {
-            report.supersedes(TaskEnded.class, NotRestarted.class, VaultLogin.class);
-        }
-        return report.findings().stream().map(Finding::text).toList();
-    }
 
     /** The records that these groups were seen to lose before a round broke off. */
     public static List<Finding> lostWrites(List<Group> groups, Map<ServiceProbe, Writes> readings, Limits limits) {

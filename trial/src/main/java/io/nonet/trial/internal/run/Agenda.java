@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** The disturbances that no cluster has taken yet, and all that was asked for and not done. Safe for use by several threads. */
 final class Agenda {
     final TrialDifferences differences = new TrialDifferences();
+    final Starts starts = new Starts();
 
     /** Those that share a round, and get their own only if a job notices that. */
     final List<Disturbance> together;

@@ -3,23 +3,25 @@ package io.nonet.trial.internal.run;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.trial.internal.facts.TaskEvents;
 import io.nonet.trial.internal.facts.TroubledTime;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.TrialJobs.NotStarted;
 import io.nonet.trial.internal.observe.ClusterWatch;
-import io.nonet.trial.internal.observe.TaskOutput;
+import io.nonet.trial.internal.observe.StartingGroups.Stuck;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Troubles;
-import io.nonet.trial.internal.rules.WithoutRound;
+import io.nonet.trial.internal.start.StartFacts;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +40,9 @@ final class JobStart implements AutoCloseable {
 
     private final Cluster cluster;
     private final TrialJobs jobs;
+    private final TrialCluster place;
+    private final Starts starts;
+    private final StartInquiry inquiry;
     private final Timeline timeline;
     private final long begin;
     private final Duration untilControl;
@@ -47,18 +52,26 @@ final class JobStart implements AutoCloseable {
      * Why the jobs do not start.
      *
      * @param excuse trouble of the host or the cluster that may explain it
-     * @param wasOnlySlow whether no task has failed
+     * @param wasOnlySlow whether no task has failed, and none idles
+     * @param problems without secrets
      */
-    record Failure(String problem, Optional<String> excuse, boolean wasOnlySlow) {
+    record Failure(String problem, Optional<String> excuse, boolean wasOnlySlow, List<Problem> problems) {
         /** Tasks get a smaller share of the processors than the control does, so they starve before that shows it. */
         Failure besideOtherClusters(double loadPerProcessor) {
             return wasOnlySlow && excuse.isEmpty() && loadPerProcessor > 2
-                    ? new Failure(problem, Optional.of("the trial's other clusters shared its busy processors"), true)
+                    ? new Failure(
+                            problem,
+                            Optional.of("the trial's other clusters shared its busy processors"),
+                            true,
+                            problems)
                     : this;
         }
     }
 
-    private JobStart(Cluster cluster, TrialJobs jobs) {
+    private JobStart(Cluster cluster, TrialJobs jobs, TrialCluster place, Starts starts) {
+        this.place = place;
+        this.starts = starts;
+        this.inquiry = new StartInquiry(cluster, jobs, place, starts);
         this.cluster = cluster;
         this.jobs = jobs;
         this.timeline = cluster.timeline();
@@ -71,11 +84,35 @@ final class JobStart implements AutoCloseable {
     }
 
     /** Empty once all jobs are healthy. */
-    static Optional<Failure> run(Cluster cluster, TrialJobs jobs, List<ServiceProbe> probes) {
-        try (JobStart start = new JobStart(cluster, jobs);
+    static Optional<Failure> run(
+            Cluster cluster, TrialJobs jobs, List<ServiceProbe> probes, TrialCluster place, Starts starts) {
+        try (JobStart start = new JobStart(cluster, jobs, place, starts);
                 ClusterWatch watch = new ClusterWatch(cluster, jobs.timers, node -> false, start::work, () -> 0)) {
-            return jobs.start(probes).map(problem -> start.explain(problem, watch.troubles()));
+            Optional<Failure> failure = start.await(probes, watch);
+            if (failure.isEmpty()) {
+                starts.succeeded();
+                place.found(List.of());
+            }
+            return failure;
         }
+    }
+
+    private Optional<Failure> await(List<ServiceProbe> probes, ClusterWatch watch) {
+        try {
+            return jobs.start(probes, inquiry).map(failed -> explain(failed, watch.troubles()));
+        } catch (StartInquiry.Hopeless e) {
+            starts.failedForGood(place);
+            List<Stuck> stuck = inquiry.hopeless();
+            return Optional.of(new Failure(
+                    reason(stuck.get(0).job(), stuck.get(0).facts().cause().withItsFix()),
+                    Optional.empty(),
+                    false,
+                    inquiry.problems(stuck)));
+        }
+    }
+
+    static String reason(TrialJob job, String why) {
+        return "Job " + job.id() + " " + StartInquiry.problemsOf(job).failure() + ": " + why;
     }
 
     private Optional<Relay.Work> work() {
@@ -95,10 +132,27 @@ final class JobStart implements AutoCloseable {
         return relay.work();
     }
 
-    private Failure explain(String problem, Optional<Troubles> troubles) {
+    private Failure explain(NotStarted failed, Optional<Troubles> troubles) {
+        List<Stuck> stuck = inquiry.lastLook(failed.job());
+        if (stuck.isEmpty()) {
+            Origin origin = failed.job().model.groups().get(0).origin();
+            Problem problem = StartInquiry.problemsOf(failed.job()).unexplained(failed.reason(), origin);
+            return excusable(
+                    reason(failed.job(), failed.reason()), troubles, true, inquiry.withoutSecrets(List.of(problem)));
+        }
+        StartFacts worst = stuck.get(0).facts();
+        String reason = reason(stuck.get(0).job(), worst.cause().withItsFix() + "\n" + failed.reason());
+        if (worst.blamesTheJob() || (!worst.mayBeSlowness() && starts.failsTwice(worst))) {
+            starts.failedForGood(place);
+            return new Failure(reason, Optional.empty(), false, inquiry.problems(stuck));
+        }
+        return excusable(reason, troubles, worst.mayBeSlowness(), inquiry.problems(stuck));
+    }
+
+    private Failure excusable(
+            String reason, Optional<Troubles> troubles, boolean mayBeSlowness, List<Problem> problems) {
         Map<Group, TaskEvents> events = new HashMap<>();
         Set<Group> down = new HashSet<>();
-        List<String> lines = new ArrayList<>(List.of(problem));
         for (TrialJob job : jobs.all) {
             List<AllocationHealth> health = job.running.health();
             for (Group group : job.groups) {
@@ -113,16 +167,18 @@ final class JobStart implements AutoCloseable {
                 if (!own.isEmpty() && own.stream().noneMatch(AllocationHealth::isHealthy)) {
                     down.add(group);
                 }
-                lines.addAll(WithoutRound.causes(seen, TaskOutput.ofFirstEnd(job.running, seen), problem));
             }
         }
         Instant zero = timeline.instant().minusNanos(timeline.nanos());
         return new Failure(
-                String.join("\n", lines),
+                reason,
                 troubles.filter(some -> new TroubledTime(some, Limits.DEFAULT.requestTimeout(), events, zero, down)
                                 .explainsTheOutcome())
                         .map(Troubles::words),
-                events.values().stream().allMatch(own -> own.firstFailure().isEmpty()));
+                mayBeSlowness
+                        && events.values().stream()
+                                .allMatch(own -> own.firstFailure().isEmpty()),
+                problems);
     }
 
     @Override

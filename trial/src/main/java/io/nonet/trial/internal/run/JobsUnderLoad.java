@@ -85,6 +85,7 @@ final class JobsUnderLoad {
             }
         }
         if (request.onlyStarts()) {
+            StartInquiry.warnOfDeadEnds(jobs, story);
             return Optional.of(new Ending(
                     Verdict.PASSED,
                     jobs.all.stream()
@@ -129,6 +130,7 @@ final class JobsUnderLoad {
                     disturbed,
                     new ArrayList<>());
             stopProbesThatNeverSucceed(setup);
+            StartInquiry.warnOfDeadEnds(jobs, story);
             if (request.writes()) {
                 clients.startWrites(timeout);
             }
@@ -147,7 +149,7 @@ final class JobsUnderLoad {
     }
 
     private Optional<Ending> start(TrialJobs jobs, List<ServiceProbe> probes) {
-        return JobStart.run(cluster, jobs, probes).map(seen -> {
+        return JobStart.run(cluster, jobs, probes, place, agenda.starts).map(seen -> {
             OperatingSystemMXBean host = ManagementFactory.getOperatingSystemMXBean();
             JobStart.Failure failure = log.mayPutOff
                     ? seen.besideOtherClusters(host.getSystemLoadAverage() / host.getAvailableProcessors())
@@ -156,14 +158,15 @@ final class JobsUnderLoad {
             String reason = failure.excuse()
                     .map(words -> Findings.excuse(words, failure.problem()))
                     .orElse(failure.problem());
+            List<String> denied = new Mesh(cluster, jobs).denied();
+            denied.forEach(story::warn);
             String whole = errors.withMissingServices(reason)
-                    + new Mesh(cluster, jobs)
-                            .denied().stream().map("\n"::concat).collect(Collectors.joining());
+                    + denied.stream().map("\n"::concat).collect(Collectors.joining());
             if (hadTrouble) {
                 return new Ending(Verdict.INCONCLUSIVE, whole);
             }
             return errors.missingServices.isEmpty()
-                    ? new Ending(Verdict.FAILED, whole)
+                    ? new Ending(Verdict.FAILED, whole, FindingType.NOT_STARTED, failure.problems())
                     : new Ending(Verdict.INCONCLUSIVE, whole, FindingType.MISSING_SERVICE);
         });
     }

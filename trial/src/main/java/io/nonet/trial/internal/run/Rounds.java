@@ -321,9 +321,12 @@ final class Rounds {
             return;
         }
         jobs.remove();
-        jobs.start(setup.clients().probes()).ifPresent(problem -> {
-            throw new InconclusiveException("The jobs were started again after the last disturbance. " + problem);
-        });
+        jobs.start(setup.clients().probes(), new TrialJobs.StartObserver() {})
+                .map(failed -> JobStart.reason(failed.job(), failed.reason()))
+                .ifPresent(problem -> {
+                    throw new InconclusiveException(
+                            "The jobs were started again after the last disturbance. " + problem);
+                });
 
         setup.disks().read();
         setup.clients().forgetWrites();

@@ -5,7 +5,9 @@ import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.trial.Disturbance;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A cluster that runs a part of a trial, and is told how that goes. One thread calls it. */
 public interface TrialCluster {
@@ -38,6 +40,11 @@ public interface TrialCluster {
 
     /** These keep the jobs from starting for now, in place of those that it was told before. They have no secrets. */
     default void found(List<Problem> ofStart) {}
+
+    /** Keeps a text in the folder of its run, in place of an earlier one of this name. Returns the file; empty if it has no folder. */
+    default Optional<Path> keep(String name, String text) {
+        return Optional.empty();
+    }
 
     /** These disturbances begin, all at once. */
     default void begins(List<Disturbance> round) {}

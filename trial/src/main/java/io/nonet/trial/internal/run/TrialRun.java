@@ -9,6 +9,7 @@ import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
@@ -56,13 +57,22 @@ public final class TrialRun {
      *
      * @param ending why it ended early; empty if it did not
      * @param hadTrouble whether that may be the host's fault
+     * @param endsTheTrial whether the other clusters could only show the same
      */
     private record Part(
             Timeline timeline,
             List<JobTried> results,
             Optional<Ending> ending,
             boolean hadTrouble,
-            Substitutes substitutes) {}
+            Substitutes substitutes,
+            boolean endsTheTrial) {
+        /** Itself on its own cluster, and an empty part on another, which it has made needless. */
+        Part on(TrialCluster cluster) {
+            return cluster.timeline().equals(timeline)
+                    ? this
+                    : new Part(cluster.timeline(), List.of(), Optional.empty(), false, substitutes, false);
+        }
+    }
 
     /**
      * See {@code Trial.run(List)}.
@@ -93,7 +103,10 @@ public final class TrialRun {
         List<Part> parts = run.runAll(clusters, clusters.size() > 1);
         List<Disturbance> rest = run.agenda.reopen();
         boolean failsEverywhere = parts.stream().allMatch(part -> part.ending().isPresent() && !part.hadTrouble());
-        if (clusters.size() == 1 || rest.isEmpty() || failsEverywhere) {
+        if (clusters.size() == 1
+                || rest.isEmpty()
+                || failsEverywhere
+                || parts.stream().anyMatch(Part::endsTheTrial)) {
             return run.result(parts, parts);
         }
         if (!needsEachResult
@@ -147,7 +160,9 @@ public final class TrialRun {
             ClusterTrial trial = new ClusterTrial(request, agenda, place, mayPutOff, result -> timeline.record(result)
                     .observation());
             Optional<Ending> ending = trial.run(parser);
-            part = new Part(timeline, trial.results(), ending, trial.hadTrouble(), trial.substitutes());
+            boolean endsTheTrial = ending.isPresent()
+                    && (agenda.starts.endsTheTrial(place) || ending.get().type() == FindingType.WORK_TOO_SHORT);
+            part = new Part(timeline, trial.results(), ending, trial.hadTrouble(), trial.substitutes(), endsTheTrial);
         } catch (NotReadyException e) {
             if (!mayPutOff) {
                 throw e;
@@ -157,7 +172,8 @@ public final class TrialRun {
                     List.of(),
                     Optional.of(new Ending(Verdict.INCONCLUSIVE, Story.reason(e))),
                     true,
-                    Substitutes.NONE);
+                    Substitutes.NONE,
+                    false);
         }
         // Watches and clean-ups pass over what an interrupt has cut short.
         Waits.requireNotInterrupted();
@@ -220,7 +236,11 @@ public final class TrialRun {
                     .toList();
             // The first exception ends all.
             for (int i = 0; i < clusters.size(); i++) {
-                done.take().get();
+                Part part = done.take().get();
+                if (part.endsTheTrial() && clusters.stream().noneMatch(TrialRun::hasRounds)) {
+                    stop(threads);
+                    return clusters.stream().map(part::on).toList();
+                }
             }
             List<Part> parts = new ArrayList<>();
             for (Future<Part> part : running) {
@@ -237,6 +257,10 @@ public final class TrialRun {
         } finally {
             threads.shutdown();
         }
+    }
+
+    private static boolean hasRounds(TrialCluster cluster) {
+        return !cluster.timeline().snapshot().values(RoundRecorded.class).isEmpty();
     }
 
     private static void stop(ExecutorService threads) {

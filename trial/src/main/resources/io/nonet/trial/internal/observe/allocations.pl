@@ -1,6 +1,8 @@
 # Looks at the allocations on a Nomad client without asking Nomad. Prints lines whose fields are separated by tabs.
 #
 #   processes                                the id of each allocation that has a live process
+#   sockets ID                               "TASK WORKS SOCKET…" for each task with a live process. WORKS is 1 unless all its threads
+#                                            sleep, and a socket on which it listens is such as "tcp 0.0.0.0 80"
 #   freeze ID TASK…                          stops all processes of these tasks, and prints the id of each that it has seen stopped
 #   thaw ID TASK…                            lets them go on
 #   files ID SINCE MOVES TRACE [HOST_PATH…]  "storage NAME" for each storage that an allocation uses;
@@ -24,6 +26,7 @@ use Cwd 'abs_path';
 use Digest::MD5 'md5_hex';
 use Fcntl qw(:DEFAULT :flock);
 use List::Util qw(first max);
+use Socket qw(AF_INET AF_INET6 inet_ntop);
 use Time::HiRes qw(clock_gettime lstat sleep time);
 
 my $ALLOCATIONS = '/var/lib/nomad/alloc';
@@ -399,8 +402,39 @@ sub freeze {
     line($_) for grep { $is_stopped->($_) } processes_of_tasks();
 }
 
+# The tables of a network have the sockets of all its processes, with addresses as words in the processor's byte order.
+sub listening {
+    my @pids = @_;
+    my @files = map { my $folder = "/proc/$_/fd"; map { readlink("$folder/$_") // () } entries($folder) } @pids;
+    my %is_own = map { /^socket:\[(\d+)/ ? ($1 => 1) : () } @files;
+    my %found;
+    for my $table (qw(tcp tcp6 udp udp6)) {
+        my $protocol = substr $table, 0, 3;
+        for (split /\n/, content("/proc/$pids[0]/net/$table")) {
+            my ($local, $state, $inode) = (split ' ')[1, 3, 9];
+            next if !$is_own{$inode // ''} || $state ne ($protocol eq 'tcp' ? '0A' : '07');
+            my ($words, $port) = split /:/, $local;
+            my $address = inet_ntop($table =~ /6/ ? AF_INET6 : AF_INET, pack 'L*', map { hex } $words =~ /.{8}/g);
+            $found{"$protocol $address " . hex $port} = 1;
+        }
+    }
+    return sort keys %found;
+}
+
+sub sockets {
+    my %pids;
+    push @{$pids{$_->{task} // ''}}, $_->{pid} for grep { $_->{allocation} eq $id } processes();
+    for my $task (sort keys %pids) {
+        my @threads = map { my $folder = "/proc/$_/task"; map { "$folder/$_" } entries($folder) } @{$pids{$task}};
+        my $works = grep { content("$_/stat") =~ /.*\) [RD] /s } @threads;
+        line($task, $works ? 1 : 0, listening(@{$pids{$task}}));
+    }
+}
+
 if ($mode eq 'processes') {
     line($_->{allocation}) for processes();
+} elsif ($mode eq 'sockets') {
+    sockets();
 } elsif ($mode eq 'freeze') {
     freeze();
 } elsif ($mode eq 'thaw') {

@@ -5,33 +5,31 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.start.CheckAnswer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a failing check of an allocation got last. Only its own agent knows: Consul's servers learn of a new output only with a new status, or
- * after five minutes ({@code check_update_interval}).
- *
- * @param output on one line, and without secrets
+ * Reads what the failing checks of an allocation got last. Only its own agent knows: Consul's servers learn of a new output only with a new
+ * status, or after five minutes ({@code check_update_interval}).
  */
-record CheckAnswer(String check, String output) {
+public final class CheckAnswers {
     private static final int LONGEST = 300;
 
     /** As Consul words it. */
-    private static final Pattern STATUS = Pattern.compile("HTTP \\w+ \\S+: ([45]\\d\\d) ");
+    private static final Pattern STATUS = Pattern.compile("HTTP \\w+ \\S+: (\\d{3}) ");
 
-    /** Those by which a server, or a proxy in front of it, says "not yet". */
-    private static final Set<String> PASSING_STATUSES = Set.of("408", "425", "429", "502", "503", "504");
+    private CheckAnswers() {}
 
     /** None if the agent does not answer. */
-    static List<CheckAnswer> of(TrialJob job, Allocation allocation) {
+    public static List<CheckAnswer> of(TrialJob job, Allocation allocation) {
         if (!allocation.isRunning()) {
             return List.of();
         }
@@ -62,7 +60,18 @@ record CheckAnswer(String check, String output) {
                 .filter(check -> !check.isPassing())
                 .filter(check -> services.stream()
                         .noneMatch(service -> service.hasId(check.serviceId()) && service.accepts(check)))
-                .map(check -> of(job, check.name(), check.output()));
+                .map(check -> {
+                    Matcher status = STATUS.matcher(check.output());
+                    return new CheckAnswer(
+                            pointer(
+                                    services,
+                                    allocation,
+                                    service -> service.hasId(check.serviceId())
+                                            && !check.serviceId().endsWith(ServiceBlock.SIDECAR)),
+                            check.name(),
+                            status.lookingAt() ? Integer.parseInt(status.group(1)) : 0,
+                            oneLine(job, check.output()));
+                });
     }
 
     private static Stream<CheckAnswer> inNomad(TrialJob job, Allocation allocation) {
@@ -72,23 +81,34 @@ record CheckAnswer(String check, String output) {
         return job.running.nomad().allocations().checks(allocation.id()).stream()
                 .filter(result ->
                         result.status().equals("failure") && !result.mode().equals("readiness"))
-                .map(result -> of(job, result.check(), result.output()));
+                .map(result -> new CheckAnswer(
+                        pointer(
+                                job.model.servicesInNomad(),
+                                allocation,
+                                service -> service.mayBeNamed(result.service())),
+                        result.check(),
+                        result.statusCode(),
+                        oneLine(
+                                job,
+                                (result.statusCode() == 0 ? "" : "HTTP " + result.statusCode() + " Output: ")
+                                        + result.output())));
     }
 
-    private static CheckAnswer of(TrialJob job, String check, String output) {
+    private static String pointer(List<ServiceBlock> services, Allocation allocation, Predicate<ServiceBlock> isMeant) {
+        return services.stream()
+                .filter(service -> service.group().equals(allocation.taskGroup())
+                        && !service.checks().isEmpty())
+                .filter(isMeant)
+                .map(service -> service.origin().pointer())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String oneLine(TrialJob job, String output) {
         String text = job.running.cluster().timeline().redaction().apply(output);
-        return new CheckAnswer(
-                check,
-                Phrases.shortened(
-                        text.replaceAll("\\s+", " ").strip().replaceFirst(" Output:$", ", without a body"), LONGEST));
-    }
-
-    /** The status, if a server is up and calls the request or itself wrong. */
-    Optional<String> error() {
-        Matcher status = STATUS.matcher(output);
-        return status.lookingAt() && !PASSING_STATUSES.contains(status.group(1))
-                ? Optional.of(status.group(1))
-                : Optional.empty();
+        String withoutTags = text.replaceAll("(?is)<head>.*?</head>|</?[a-z!][^<>]*>", " ");
+        return Phrases.shortened(
+                withoutTags.replaceAll("\\s+", " ").strip().replaceFirst(" Output:$", ", without a body"), LONGEST);
     }
 
     /** A line for each, which begins with a line break. */

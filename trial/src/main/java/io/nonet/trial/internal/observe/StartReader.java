@@ -1,0 +1,76 @@
+package io.nonet.trial.internal.observe;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.jobs.internal.image.TaskImages;
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.trial.internal.jobs.CheckAnswers;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.start.StartRecord;
+import io.nonet.trial.internal.start.TaskLog;
+import io.nonet.trial.internal.start.TaskProcesses;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads what there is to see of an instance that starts. What a client does not tell is left empty. */
+public final class StartReader {
+    private StartReader() {}
+
+    /** Takes the allocations of one instance, the newest last. */
+    public static StartRecord read(TrialJob job, Group group, List<Allocation> allocations) {
+        Allocation newest = allocations.get(allocations.size() - 1);
+        Map<String, TaskLog> logs = new HashMap<>();
+        newest.taskStates().forEach((task, state) -> {
+            if (EventType.STARTED.isIn(state)) {
+                logs.put(task, TaskOutput.log(job.running, newest, task));
+            }
+        });
+        if (!newest.isRunning()) {
+            return new StartRecord(group, allocations, logs, Map.of(), Set.of(), Set.of(), Map.of(), List.of());
+        }
+        return new StartRecord(
+                group,
+                allocations,
+                logs,
+                job.running.nomad().allocations().ports(newest.id()),
+                namedPorts(group.block()),
+                group.mainTasks()
+                        .flatMap(task -> TaskImages.config(task).stream())
+                        .flatMap(image -> image.ports().stream())
+                        .collect(Collectors.toSet()),
+                processes(job.running.cluster(), newest),
+                CheckAnswers.of(job, newest));
+    }
+
+    private static Set<String> namedPorts(GroupBlock group) {
+        Set<String> named = new HashSet<>();
+        for (PortBlock port : group.ports()) {
+            String number = group.innerPort(port.label());
+            Pattern mention = Pattern.compile("NOMAD_(ALLOC_|HOST_)?(PORT|ADDR)_"
+                    + port.label().replaceAll("\\W", ".") + (number.matches("\\d+") ? "|\\b" + number + "\\b" : ""));
+            if (group.tasks().stream()
+                    .flatMap(task -> task.texts().get().stream())
+                    .anyMatch(mention.asPredicate())) {
+                named.add(port.label());
+            }
+        }
+        return named;
+    }
+
+    private static Map<String, TaskProcesses> processes(Cluster cluster, Allocation allocation) {
+        try {
+            return Processes.byTask(cluster, allocation);
+        } catch (MachineException e) {
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.nonet.trial.internal.start;
+
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.trial.internal.start.StartCause.Certainty;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An instance that is not healthy, with its causes, and what these amount to.
+ *
+ * @param causes at least one, the most telling first
+ */
+public record StartFacts(StartRecord start, List<StartCause> causes) {
+    private static final Duration FOR_MISMATCH = Duration.ofSeconds(10);
+    private static final Duration FOR_LIKELY_MISMATCH = Duration.ofSeconds(30);
+
+    /** Another task may look healthy before it has prepared what this one needs. */
+    private static final Duration FOR_OTHER_TASKS = Duration.ofMinutes(1);
+
+    public StartFacts {
+        causes = List.copyOf(causes);
+    }
+
+    /** Empty if nothing explains the instance. */
+    public static Optional<StartFacts> of(StartRecord start) {
+        List<StartCause> causes = StartRules.causes(start);
+        return causes.isEmpty() ? Optional.empty() : Optional.of(new StartFacts(start, causes));
+    }
+
+    public StartCause cause() {
+        return causes.get(0);
+    }
+
+    public boolean isOnlyWaiting() {
+        return cause().certainty() == Certainty.WAITING;
+    }
+
+    /** Whether nothing has moved since an earlier look. A task that runs and still writes its log may be in the middle of its start. */
+    public boolean continues(StartFacts earlier) {
+        return cause().key().equals(earlier.cause().key())
+                && (cause().times() > 0 || start.log(cause().task()).equals(earlier.start.log(cause().task())));
+    }
+
+    /**
+     * Whether waiting is of no use.
+     *
+     * @param unchanged for how long it has {@linkplain #continues continued}
+     * @param hasOtherGroups whether the trial has any, which this one may need
+     */
+    public boolean isHopeless(Duration unchanged, boolean hasOtherGroups) {
+        boolean isRepeated = cause().times() > 1;
+        return switch (cause().certainty()) {
+            case PERMANENT_FAILURE -> isRepeated;
+            case FAILURE -> isRepeated && (isAlone(hasOtherGroups) || unchanged.compareTo(FOR_OTHER_TASKS) >= 0);
+            case FAILED_CALL ->
+                isRepeated && isAlone(hasOtherGroups) && start.group().count() == 1;
+            case MISMATCH -> !start.isWorking() && unchanged.compareTo(FOR_MISMATCH) >= 0;
+            case LIKELY_MISMATCH -> !start.isWorking() && unchanged.compareTo(FOR_LIKELY_MISMATCH) >= 0;
+            case POSSIBLE_MISMATCH, WAITING -> false;
+        };
+    }
+
+    private boolean isAlone(boolean hasOtherGroups) {
+        return !hasOtherGroups
+                && start.group().block().tasks().stream()
+                        .map(TaskBlock::name)
+                        .allMatch(task -> task.equals(cause().task()) || !start.runs(task))
+                && start.group().block().proxies().isEmpty();
+    }
+
+    /** Whether a busy host may be why the start has failed. It holds up no task that is idle, unless a timer has run out before. */
+    public boolean mayBeSlowness() {
+        if (isOnlyWaiting()) {
+            return start.isWorking() || !Deadlines.causes(start).isEmpty();
+        }
+        return cause().times() == 0 && start.isWorking();
+    }
+
+    /** Whether this instance alone shows that a failed start is the job's: it has failed twice, or it idles and does not fit its check. */
+    public boolean blamesTheJob() {
+        return !isOnlyWaiting() && cause().times() != 1 && !mayBeSlowness();
+    }
+}

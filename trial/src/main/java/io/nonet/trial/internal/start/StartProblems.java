@@ -1,0 +1,98 @@
+package io.nonet.trial.internal.start;
+
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.observe.Diagnosis.Evidence;
+import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Diagnosis.Severity;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Subject;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes the problems of one job out of the causes of its start. */
+public record StartProblems(String job, String file, boolean isBatch) {
+    /**
+     * That of a start which has failed.
+     *
+     * @param log the file with the task's output
+     */
+    public Problem failed(StartFacts facts, Optional<String> log) {
+        return problem(failure(), facts, log);
+    }
+
+    /** That of a start which goes on. */
+    public Problem soFar(StartFacts facts, Optional<String> log) {
+        return problem(isBatch ? "has not completed yet" : "has not started yet", facts, log);
+    }
+
+    /** That of a start which has failed, and which no rule explains. */
+    public Problem unexplained(String reason, Origin origin) {
+        Finding failure = Findings.at(origin, FindingType.NOT_STARTED.finding(reason));
+        return new Problem(
+                Severity.DOES_NOT_START,
+                Subject.ofJob(job),
+                file,
+                failure(),
+                evidence(failure, Optional.empty()),
+                List.of(),
+                Findings.location(origin),
+                List.of(),
+                Optional.empty());
+    }
+
+    /** The words after the job's name. */
+    public String failure() {
+        return isBatch ? "does not complete" : "does not start";
+    }
+
+    private Problem problem(String state, StartFacts facts, Optional<String> log) {
+        StartCause cause = facts.cause();
+        Group group = facts.start().group().in(job);
+        String seen = "Its instance " + facts.start().allocation().name()
+                + (cause.times() > 1
+                        ? " failed " + cause.times() + " times in the same way."
+                        : cause.times() == 1 ? " failed." : " did not get healthy.");
+        return new Problem(
+                Severity.DOES_NOT_START,
+                new Subject(job, Optional.of(group.name()), Optional.of(cause.task()), Optional.empty()),
+                file,
+                state + ": " + title(facts),
+                evidence(Findings.at(List.of(group), cause.origin(), FindingType.NOT_STARTED.finding(seen)), log),
+                facts.causes().stream()
+                        .map(own -> Findings.at(
+                                List.of(group), own.origin(), own.type().finding(own.text())))
+                        .toList(),
+                Findings.location(cause.origin()),
+                facts.causes().stream()
+                        .flatMap(own -> own.changes().stream())
+                        .distinct()
+                        .toList(),
+                // More time is no remedy for a mistake.
+                facts.isOnlyWaiting()
+                        ? facts.causes().stream()
+                                .flatMap(own -> own.remedy().stream())
+                                .findFirst()
+                        : cause.remedy());
+    }
+
+    private static List<Evidence> evidence(Finding failure, Optional<String> log) {
+        return List.of(new Evidence(Evidence.START, List.of(failure), List.of(), Optional.empty(), log));
+    }
+
+    private static String title(StartFacts facts) {
+        String task = "task " + facts.cause().task();
+        return switch (facts.cause().type()) {
+            case OUT_OF_MEMORY -> task + " runs out of memory";
+            case CLOSED_PORT ->
+                facts.isOnlyWaiting() ? "nothing listens on its port" : "its check does not reach " + task;
+            case FAILING_CHECK -> "its check fails";
+            case TASK_WAITS -> "it waits for " + task;
+            case CHECK_RESTART, TEMPLATE_RESTART -> "Nomad keeps restarting " + task;
+            case MISSED_DEADLINE -> "it misses its healthy_deadline";
+            default -> task + " fails";
+        };
+    }
+}
