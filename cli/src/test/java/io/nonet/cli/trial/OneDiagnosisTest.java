@@ -101,6 +101,15 @@ class OneDiagnosisTest {
     }
 
     @Test
+    void thePageOfAFurtherClusterHasNoAdviceThatTheTrialMayHaveWithdrawn() throws IOException {
+        TrialResult whole = judged(SavedRounds.FOLDER.resolveSibling("board/uploads-unmounted.json.gz"));
+        TrialResult undiagnosed = new TrialResult(whole.verdict(), whole.reason(), whole.disturbances(), List.of());
+        String advice = letters(whole.disturbances().get(0).advice().get(0).why());
+
+        assertThat(letters(Page.ofRun(recorded(undiagnosed)))).doesNotContain(advice);
+    }
+
+    @Test
     void anAcceptedStartHasNoProblemLeft() throws IOException {
         JobReport job = inRepository(failedStart(), "    accept: {finding: not-started, reason: So.}")
                 .report()
