@@ -45,6 +45,7 @@ public final class ServiceAdvice {
         Optional<String> http = probes.stream()
                 .filter(probe -> probe.service().equals(service.name())
                         && probe.speaksHttp()
+                        && !probe.call().isGuessed()
                         && probe.through().isEmpty()
                         && probe.call().method().equals("GET"))
                 .findFirst()
