@@ -1,5 +1,6 @@
 package io.nonet.cli.trial;
 
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Subject;
@@ -18,10 +19,15 @@ import java.util.Optional;
 /**
  * The commands that lead from a result to a pass. Each has all the options that are known to be missing, so that no run is spent on one of them.
  *
+ * @param open its problems without those that are accepted
  * @param typed the command that has led to this result
  * @param mayFix whether {@code --fix} is still to be tried
  */
-record NextCommand(TrialOutcome outcome, TryLine typed, boolean mayFix) {
+record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean mayFix) {
+    NextCommand(TrialOutcome outcome, TryLine typed, boolean mayFix) {
+        this(outcome, outcome.diagnosis(), typed, mayFix);
+    }
+
     private record Step(String purpose, String command) {
         Step(String purpose, TryLine command) {
             this(purpose, command.toString());
@@ -39,7 +45,7 @@ record NextCommand(TrialOutcome outcome, TryLine typed, boolean mayFix) {
     }
 
     private List<Step> steps() {
-        Optional<Problem> worst = outcome.diagnosis().worst();
+        Optional<Problem> worst = open.worst();
         if (worst.isPresent()) {
             return after(worst.get());
         } else if (outcome.result().survived()) {
@@ -160,21 +166,22 @@ record NextCommand(TrialOutcome outcome, TryLine typed, boolean mayFix) {
         return Optional.of(new Step("if it is only a cache, let it lose its data", command));
     }
 
-    /** An outage with a known cause or change should be fixed, and not accepted. */
+    /** An outage with a known cause should be fixed, and not accepted. */
     private Optional<Step> tolerate(Problem problem) {
-        if (!problem.causes().isEmpty() || !problem.changes().isEmpty()) {
+        if (!problem.causes().isEmpty()) {
             return Optional.empty();
         }
         if (problem.evidence().stream().allMatch(seen -> seen.details().stream().anyMatch(FindingType.RETRY::matches))
                 && !typed.settings().isOn(TrialKeys.RETRY)) {
             return Optional.of(new Step(
-                    "if its callers repeat a failed request, say so",
+                    "if its callers retry a failed request once, as proxies do, say so",
                     checkable().with(TrialKeys.RETRY, "true")));
         }
         // Half as much again, since outages vary from run to run.
         return problem.evidence().stream()
                 .flatMap(seen -> seen.findings().stream())
-                .filter(FindingType.OUTAGE::matches)
+                .filter(finding ->
+                        FindingType.OUTAGE.matches(finding) && problem.changes().isEmpty())
                 .flatMap(outage -> outage.duration().stream())
                 .max(Comparator.naturalOrder())
                 .map(longest -> new Step(

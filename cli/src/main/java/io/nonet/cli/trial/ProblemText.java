@@ -1,18 +1,15 @@
 package io.nonet.cli.trial;
 
 import io.nonet.observe.Diagnosis;
-import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.ProblemWords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -47,17 +44,10 @@ final class ProblemText {
                 lines.add("");
             }
             hasRoom &= isVerbose || i == 0 || (!isMinor && lines.size() + details.size() <= MOST_LINES);
-            lines.addAll(Paragraphs.wrap(
-                    (i + 1) + ". " + ProblemWords.heading(problem, shown)
-                            + (i > 0 && problem.severity() == Severity.SINGLE_DOWNTIME
-                                    ? "; --recovery accepts that"
-                                    : ""),
-                    0));
+            lines.addAll(Paragraphs.wrap((i + 1) + ". " + ProblemWords.heading(problem, shown), 0));
             lines.addAll(hasRoom ? details : List.of());
         }
-        if (!isVerbose) {
-            lines.addAll(retry(problems));
-        }
+
         if (isVerbose || problems.stream().allMatch(problem -> problem.severity() == Severity.DATA_AT_RISK)) {
             for (Advice change : diagnosis.otherChanges()) {
                 lines.add("");
@@ -110,25 +100,6 @@ final class ProblemText {
                 .map(Finding::text)
                 .distinct()
                 .toList();
-    }
-
-    /** That callers could retry, if nothing worse has happened to the jobs than a few failed requests. */
-    private static List<String> retry(List<Problem> problems) {
-        boolean wouldDo = !problems.isEmpty()
-                && problems.stream()
-                        .allMatch(problem -> problem.causes().isEmpty()
-                                && problem.severity() == Severity.AVOIDABLE_OUTAGE
-                                && problem.evidence().stream()
-                                        .allMatch(seen -> retryNote(seen).isPresent()));
-        return wouldDo
-                ? Paragraphs.wrap(retryNote(problems.get(0).evidence().get(0))
-                        .orElseThrow()
-                        .text())
-                : List.of();
-    }
-
-    private static Optional<Finding> retryNote(Evidence seen) {
-        return seen.details().stream().filter(FindingType.RETRY::matches).findFirst();
     }
 
     private static List<String> change(Advice change, String file, int indent) {

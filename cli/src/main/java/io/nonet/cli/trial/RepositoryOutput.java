@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.VisibleText;
@@ -18,6 +19,7 @@ import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
 import io.nonet.reports.model.RepositoryReport;
+import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
     private static final Path HERE = Path.of("").toAbsolutePath();
 
     /** The result in one sentence, the table of all jobs, and then the findings of each. */
-    List<String> lines(Optional<Path> page) {
+    List<String> lines(Optional<Path> page, Settings given) {
         List<String> lines = new ArrayList<>(List.of("Result: " + report.sentence() + "."));
         lines.addAll(report.notes());
         if (!report.jobs().isEmpty()) {
@@ -58,8 +60,22 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         lines.addAll(Paragraphs.list(
                 "Suspicions:", report.jobs().stream().flatMap(this::suspicions).toList()));
         lines.addAll(Paragraphs.list("Not checked:", report.notChecked()));
+        lines.addAll(nextCommand(given));
         page.ifPresent(path -> lines.addAll(List.of("", "report: " + path)));
         return lines;
+    }
+
+    /** That for the first job whose trial has left a finding open. */
+    private List<String> nextCommand(Settings given) {
+        for (JobReport job : report.jobs()) {
+            Optional<TrialOutcome> trial = results.trialOf(job.name());
+            if (trial.isPresent() && job.findings().stream().anyMatch(JobFinding::isOpen)) {
+                NextCommand next =
+                        new NextCommand(trial.get(), job.diagnosis(), new TryLine(List.of(job.name()), given), true);
+                return Stream.concat(Stream.of(""), next.lines().stream()).toList();
+            }
+        }
+        return List.of();
     }
 
     /** The worst of a dry run, so that many jobs fit on a screen. */

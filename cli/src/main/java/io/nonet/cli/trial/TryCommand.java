@@ -292,7 +292,7 @@ public final class TryCommand extends CliCommand {
         if (json) {
             terminal.print(output.json(page).toPrettyString());
         } else {
-            output.lines(page).forEach(terminal::print);
+            output.lines(page, job.settings()).forEach(terminal::print);
         }
         reports.write(context, () -> report);
         return output.exitCode();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
@@ -188,7 +189,7 @@ class OneDiagnosisTest {
         outputs.put(
                 "the terminal",
                 String.join("\n", new TrialText(TestingResults.outcome(result), name -> name, false).lines()));
-        outputs.put("the terminal of a repository", String.join("\n", jobs.lines(Optional.empty())));
+        outputs.put("the terminal of a repository", String.join("\n", jobs.lines(Optional.empty(), Settings.NONE)));
         outputs.put("--sarif", String.join("\n", sarif.findValuesAsText("text")));
         outputs.put("--junit", RepositoryJunitXml.write(jobs.report()));
         outputs.put("--markdown", RepositoryMarkdown.write(jobs.report()));

@@ -111,11 +111,14 @@ final class ResultParts {
                 && failure.duration().filter(time -> time.toSeconds() < 15).isPresent();
     }
 
-    /** A single instance that is listed a moment too early would be down for most of that time anyway. */
+    /** A single instance that is listed a moment too early would be down for most of that time anyway. A first check would not shorten it. */
     private boolean onlyAddsToDowntime(Finding cause) {
         Duration half = Occurrence.downtime(result).orElse(Duration.ZERO).dividedBy(2);
-        return Findings.isAny(cause, FindingType.EARLY_CHECK, FindingType.MISSING_CHECK)
-                && cause.duration().filter(time -> time.compareTo(half) < 0).isPresent();
+        return FindingType.MISSING_CHECK.matches(cause)
+                || (FindingType.EARLY_CHECK.matches(cause)
+                        && cause.duration()
+                                .filter(time -> time.compareTo(half) < 0)
+                                .isPresent());
     }
 
     private boolean isDowntime(Finding failure) {

@@ -65,7 +65,7 @@ final class ChangedValues {
             return;
         }
         users.forEach(one -> affected.computeIfAbsent(one, LiveTemplate::rendered));
-        stage.story.step("change " + what, change::run);
+        stage.story.step("change " + what, change);
         stage.undoAfterVerdict(undo);
         stage.notes.tookEffect(what + " was changed");
         users.forEach(one -> stage.notes.saw(one.job(), new Changed(what)));

@@ -122,9 +122,14 @@ class DiagnoserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, SINGLE_DOWNTIME, 0", "15, AVOIDABLE_OUTAGE, 1"})
-    void beingListedEarlyExplainsDowntimeOnlyIfItIsMostOfIt(int seconds, Severity severity, int causes) {
-        Finding early = FindingType.MISSING_CHECK.finding("too early", Duration.ofSeconds(seconds));
+    @CsvSource({
+        "EARLY_CHECK, 1, SINGLE_DOWNTIME, 0",
+        "EARLY_CHECK, 15, AVOIDABLE_OUTAGE, 1",
+        "MISSING_CHECK, 15, SINGLE_DOWNTIME, 0"
+    })
+    void beingListedEarlyExplainsDowntimeOnlyIfItIsMostOfIt(
+            FindingType cause, int seconds, Severity severity, int causes) {
+        Finding early = cause.finding("too early", Duration.ofSeconds(seconds));
 
         Problem problem = problems(failed("one", OUTAGE, OF_A_SINGLE, early)).get(0);
 
