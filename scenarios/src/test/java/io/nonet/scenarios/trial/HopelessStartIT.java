@@ -10,6 +10,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.Waits;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,6 +65,35 @@ class HopelessStartIT {
                 """.formatted(ANSWER));
 
         assertThat(reason(cluster, job)).contains("does not start", ANSWER);
+    }
+
+    /** The task freezes its executor for a while, as a busy host would. */
+    @Test
+    void aTaskWhoseEndNomadReportsLate(Cluster cluster) {
+        JobFile job = new JobFile("shop.nomad", """
+                job "shop" {
+                  datacenters = ["dc1"]
+                  group "web" {
+                    restart { attempts = 0 }
+                    reschedule {
+                      attempts  = 0
+                      unlimited = false
+                    }
+                    task "web" {
+                      driver = "raw_exec"
+                      config {
+                        command = "sh"
+                        args    = ["-c", "sleep 3; env -i sh -c \\"sleep 25; kill -CONT $PPID\\" & kill -STOP $PPID; echo %s; exit 1"]
+                      }
+                    }
+                  }
+                }
+                """.formatted(ANSWER));
+
+        TrialResult result = Trial.of(job).against(List.of()).run(cluster);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
+        assertThat(result.reason()).contains(ANSWER);
     }
 
     private static String reason(Cluster cluster, JobFile job) {

@@ -103,11 +103,10 @@ final class JobStart implements AutoCloseable {
         } catch (StartInquiry.Hopeless e) {
             starts.failedForGood(place);
             List<Stuck> stuck = inquiry.hopeless();
-            return Optional.of(new Failure(
-                    reason(stuck.get(0).job(), stuck.get(0).facts().cause().withItsFix()),
-                    Optional.empty(),
-                    false,
-                    inquiry.problems(stuck)));
+            TrialJob job = stuck.get(0).job();
+            String why = stuck.get(0).facts().cause().withItsFix()
+                    + stuck.get(0).facts().start().inNomadsWords();
+            return Optional.of(new Failure(reason(job, why), Optional.empty(), false, inquiry.problems(stuck)));
         }
     }
 

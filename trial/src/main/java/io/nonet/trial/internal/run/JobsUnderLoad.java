@@ -85,13 +85,14 @@ final class JobsUnderLoad {
             }
         }
         if (request.onlyStarts()) {
-            StartInquiry.warnOfDeadEnds(jobs, story);
-            return Optional.of(new Ending(
-                    Verdict.PASSED,
-                    jobs.all.stream()
-                            .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
-                            .map(cluster.timeline().redaction()::apply)
-                            .collect(Collectors.joining(" "))));
+            String healthy = jobs.all.stream()
+                    .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
+                    .collect(Collectors.joining(" "));
+            String deadEnds = StartInquiry.deadEnds(jobs).stream()
+                    .map("\nBut a service cannot be reached. "::concat)
+                    .collect(Collectors.joining());
+            return Optional.of(
+                    new Ending(Verdict.PASSED, cluster.timeline().redaction().apply(healthy + deadEnds)));
         }
         Optional<Ending> tooShort = ShortWork.of(jobs, cluster.timeline().redaction());
         if (tooShort.isPresent()) {
@@ -130,7 +131,7 @@ final class JobsUnderLoad {
                     disturbed,
                     new ArrayList<>());
             stopProbesThatNeverSucceed(setup);
-            StartInquiry.warnOfDeadEnds(jobs, story);
+            StartInquiry.deadEnds(jobs).forEach(story::warn);
             if (request.writes()) {
                 clients.startWrites(timeout);
             }

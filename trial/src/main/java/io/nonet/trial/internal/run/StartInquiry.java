@@ -24,6 +24,7 @@ import io.nonet.trial.internal.start.StartRecord;
 import io.nonet.trial.internal.start.StartRules;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -188,8 +189,9 @@ final class StartInquiry implements TrialJobs.StartObserver {
         return Optional.empty();
     }
 
-    /** Warns of each healthy service whose port leads nowhere, which no check has noticed. */
-    static void warnOfDeadEnds(TrialJobs jobs, Story story) {
+    /** Explains each healthy service whose port leads nowhere, which no check has noticed. */
+    static List<String> deadEnds(TrialJobs jobs) {
+        List<String> found = new ArrayList<>();
         for (Group group : jobs.groups()) {
             if (group.isBatch() || StartRules.uncheckedServices(group).isEmpty()) {
                 continue;
@@ -200,8 +202,8 @@ final class StartInquiry implements TrialJobs.StartObserver {
                     .limit(1)
                     .flatMap(allocation ->
                             StartRules.deadEnds(StartReader.read(job, group, List.of(allocation))).stream())
-                    .forEach(
-                            cause -> story.warn(job.file + ": " + cause.origin().locate(cause.withItsFix())));
+                    .forEach(cause -> found.add(job.file + ": " + cause.origin().locate(cause.withItsFix())));
         }
+        return found;
     }
 }

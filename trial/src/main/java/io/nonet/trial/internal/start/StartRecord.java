@@ -4,11 +4,14 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.facts.TaskEvents;
 import io.nonet.trial.internal.round.Group;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What an operator would look at if an instance does not start.
@@ -64,6 +67,16 @@ public record StartRecord(
                         earlier.processes,
                         earlier.answers)
                 : this;
+    }
+
+    /** Its failures and the responses to its checks, which an accepted finding may quote. Each line begins with a line break. */
+    public String inNomadsWords() {
+        return Stream.concat(
+                        events().failedStarts().stream().map(TaskEvent::message),
+                        answers.stream().map(CheckAnswer::output))
+                .distinct()
+                .map("\n"::concat)
+                .collect(Collectors.joining());
     }
 
     TaskEvents events() {

@@ -2,12 +2,18 @@ package io.nonet.trial.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.ProblemWords;
 import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.SavedRounds;
+import io.nonet.trial.internal.start.StartFacts;
+import io.nonet.trial.internal.start.StartProblems;
+import io.nonet.trial.internal.start.StartRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,7 +39,34 @@ class BoardTest {
     private static final Pattern NEVER = Pattern.compile("# never +(.+)");
 
     static List<String> cases() throws IOException {
-        return names(CASES, ".nomad");
+        List<String> starts = starts();
+        return names(CASES, ".nomad").stream()
+                .filter(name -> !starts.contains(name))
+                .toList();
+    }
+
+    static List<String> starts() throws IOException {
+        return names(SAVED, ".start.json");
+    }
+
+    @ParameterizedTest
+    @MethodSource("starts")
+    void aCaseThatDoesNotStartIsBlamedForTheRightCause(String name) throws IOException {
+        List<String> head = Files.readAllLines(CASES.resolve(name + ".nomad"));
+        Matcher expect = EXPECT.matcher(head.get(0));
+        Matcher never = NEVER.matcher(head.get(2));
+        StartFacts facts = StartFacts.of(
+                        RoundJson.read(Files.readString(SAVED.resolve(name + ".start.json")), StartRecord.class))
+                .orElseThrow();
+        Problem problem = new StartProblems(name, name, false).failed(facts, Optional.empty());
+
+        assertThat(expect.matches() && never.matches())
+                .as("%s has the lines expect and never", name)
+                .isTrue();
+        assertThat(facts.blamesTheJob()).isTrue();
+        assertThat(ProblemWords.text(problem, file -> file).replaceAll("\\s+", " "))
+                .containsPattern(expect.group(2))
+                .doesNotContainPattern(never.group(1));
     }
 
     @Test
