@@ -52,6 +52,7 @@ class ArchitectureTest {
                     "..internal.facts",
                     "..internal.advice",
                     "..internal.rules",
+                    "..internal.start",
                     "..internal.verdict",
                     "..internal.diagnosis")
             .should()

@@ -120,10 +120,10 @@ final class StartInquiry implements TrialJobs.StartObserver {
         return stuck.stream().anyMatch(mayLead) ? stuck : List.of();
     }
 
-    /** A problem for each group. Those after the first might yet have started, unless they have failed twice. */
+    /** A problem for each group. Those after the first might yet have started, unless they are hopeless, too. */
     List<Problem> problems(List<Stuck> stuck) {
         return withoutSecrets(stuck.stream()
-                .map(one -> one.equals(stuck.get(0)) || one.facts().cause().times() > 1
+                .map(one -> one.equals(stuck.get(0)) || one.isHopeless()
                         ? problemsOf(one.job()).failed(one.facts(), keep(one))
                         : problemsOf(one.job()).soFar(one.facts(), keep(one)))
                 .toList());

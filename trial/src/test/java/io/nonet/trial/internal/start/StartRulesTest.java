@@ -67,6 +67,8 @@ class StartRulesTest {
         "silent, false",
         "wrong-path, false",
         "prestart, false",
+        "admin-first, false",
+        "needs-db, false",
     })
     void onlyAMismatchOrARepeatedFailureEndsTheWait(String name, boolean isHopeless) throws IOException {
         assertThat(facts(working(saved(name), false)).isHopeless(LONG, false)).isEqualTo(isHopeless);
