@@ -31,6 +31,9 @@
 @if(!Survival.otherChanges(run).isEmpty())
 <section id="advice" aria-labelledby="h-advice">
 <h2 id="h-advice">What ${run.diagnosis().problems().isEmpty() ? "" : "else "}to change in the job file</h2>
+@if(Survival.otherChanges(run).get(0).edit().isEmpty())
+<p class="note">This run is from an earlier release, so each change stands for one disturbance alone. Give a group that keeps data no second instance and no canary.</p>
+@endif
 @for(var advice : Survival.otherChanges(run))
 <p><strong>${advice.stanza()}</strong>${Survival.where(advice.location())}: ${advice.why()}</p>
 <pre>${advice.lines()}</pre>

@@ -106,7 +106,7 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
         } else if (outcome.result().verdict() == Verdict.VACUOUS) {
             return List.of(new Step("only test that it starts", typed.onlyStarting()));
         }
-        Step again = new Step("remove the reason above, and try again", typed);
+        Step again = new Step("try again, once the reason above is gone", typed);
         List<JobTried> all = Survival.byDisturbance(outcome.result().disturbances()).stream()
                 .map(Survival::together)
                 .toList();

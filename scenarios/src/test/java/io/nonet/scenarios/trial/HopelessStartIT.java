@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
@@ -94,6 +95,34 @@ class HopelessStartIT {
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
         assertThat(result.reason()).contains(ANSWER);
+    }
+
+    @Test
+    void aServiceWithoutACheckWhosePortLeadsNowhereIsFixed(Cluster cluster) {
+        JobFile job = new JobFile("shop.nomad", """
+                job "shop" {
+                  datacenters = ["dc1"]
+                  group "web" {
+                    network {
+                      port "p" {}
+                    }
+                    service { port = "p" }
+                    task "web" {
+                      driver = "raw_exec"
+                      config {
+                        command = "perl"
+                        args    = ["-MIO::Socket::INET", "-e", "$s = IO::Socket::INET->new(LocalPort => 11211, Listen => 64, ReuseAddr => 1); 1 while $s->accept"]
+                      }
+                    }
+                  }
+                }
+                """);
+
+        FixResult fix = Trial.of(job).against(Disturbance.LOST_CONSUL_AGENT).fix(cluster);
+
+        assertThat(fix.before().diagnosis().worst().orElseThrow().severity())
+                .isEqualTo(Diagnosis.Severity.DOES_NOT_START);
+        assertThat(fix.files().get(0).hcl()).contains("static = 11211");
     }
 
     private static String reason(Cluster cluster, JobFile job) {

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  */
 public final class AdviceEditor {
     /** Advice adds to these lists, and replaces all other values. */
-    private static final Set<String> GROWING = Set.of("args", "volumes");
+    private static final Set<String> GROWING = Set.of("args", "volumes", "ports");
 
     /** Nomad takes what these blocks lack from the block of the same name in the group or job around them. */
     private static final Set<String> INHERITED = Set.of("update", "migrate", "reschedule", "restart");
@@ -108,8 +108,13 @@ public final class AdviceEditor {
                 if (own.entries().isEmpty()) {
                     throw computed(own);
                 }
-                if (Collections.indexOfSubList(HclEdits.entries(own), HclEdits.entries(attribute)) < 0) {
-                    return Optional.of(HclEdits.append(own, HclEdits.entries(attribute)));
+                List<String> added = new ArrayList<>(HclEdits.entries(attribute));
+                // Only the order of arguments matters.
+                if (!own.name.equals("args")) {
+                    added.removeAll(HclEdits.entries(own));
+                }
+                if (Collections.indexOfSubList(HclEdits.entries(own), added) < 0) {
+                    return Optional.of(HclEdits.append(own, added));
                 }
             } else if (!HclEdits.value(own).equals(HclEdits.value(attribute))) {
                 if (own.isLiteral()) {

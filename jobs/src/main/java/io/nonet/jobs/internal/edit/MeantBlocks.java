@@ -158,7 +158,8 @@ final class MeantBlocks {
             throw new NotEditableException(
                     "The block in line " + parent.line() + " has several blocks " + wanted.name + ".");
         }
-        if (!wanted.label().isEmpty() && !found.stream().allMatch(one -> hasAll(one, wanted))) {
+        // Advice makes up the name of a volume, and takes that of a port from the file.
+        if (wanted.name.equals("volume") && !found.stream().allMatch(one -> hasAll(one, wanted))) {
             throw new NotEditableException("Another " + wanted.name + " has that name, in line "
                     + found.get(0).line() + ".");
         }

@@ -43,6 +43,15 @@ class AdviceEditorTest {
     }
 
     @Test
+    void mapsAndPublishesAPortThatTheFileHas() {
+        assertThat(merge(
+                        "network {\n  port \"a\" {}\n  port \"b\" { to = 1 }\n}\n",
+                        "network {\nport \"b\" { to = 80 }\n}"))
+                .isEqualTo("network {\n  port \"a\" {}\n  port \"b\" { to = 80 }\n}\n");
+        assertThat(merge("ports = [\"a\"]\n", "ports = [\"a\", \"b\"]")).isEqualTo("ports = [\"a\", \"b\"]\n");
+    }
+
+    @Test
     void keepsAlignedCommentsAligned() {
         assertThat(merge(
                         "restart {\n  delay    = \"15s\" # a\n  attempts = 2     # b\n}\n",

@@ -88,7 +88,8 @@ final class JobsUnderLoad {
             String healthy = jobs.all.stream()
                     .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
                     .collect(Collectors.joining(" "));
-            String deadEnds = StartInquiry.deadEnds(jobs).stream()
+            String deadEnds = DeadEnd.in(jobs).stream()
+                    .map(DeadEnd::words)
                     .map("\nBut a service cannot be reached. "::concat)
                     .collect(Collectors.joining());
             return Optional.of(
@@ -130,8 +131,10 @@ final class JobsUnderLoad {
                     addresses,
                     disturbed,
                     new ArrayList<>());
-            stopProbesThatNeverSucceed(setup);
-            StartInquiry.deadEnds(jobs).forEach(story::warn);
+            Optional<Ending> unreachable = awaitAnswers(setup);
+            if (unreachable.isPresent()) {
+                return unreachable;
+            }
             if (request.writes()) {
                 clients.startWrites(timeout);
             }
@@ -172,8 +175,11 @@ final class JobsUnderLoad {
         });
     }
 
-    /** A service may pass its checks and yet be closed to Nonet's clients: it speaks UDP, wants a certificate, or listens on loopback. */
-    private void stopProbesThatNeverSucceed(Setup setup) {
+    /**
+     * Stops the probes that never succeed. A service may pass its checks and yet be closed to Nonet's clients: it speaks UDP, wants a
+     * certificate, or listens on loopback. Returns the end of the trial if a mistake in the file closes it to everybody.
+     */
+    private Optional<Ending> awaitAnswers(Setup setup) {
         Supplier<List<Requests>> silent = () -> setup.requestsSince(0).stream()
                 .filter(requests -> !requests.probe().isChosen()
                         && requests.probe().through().isEmpty()
@@ -185,11 +191,18 @@ final class JobsUnderLoad {
                 () -> silent.get().stream()
                         .flatMap(requests -> requests.notWorking().stream())
                         .findFirst());
+        for (DeadEnd deadEnd : DeadEnd.in(setup.jobs())) {
+            if (request.check().isEmpty() && deadEnd.isFatal(setup.requestsSince(0))) {
+                return Optional.of(deadEnd.ending(cluster.timeline().redaction()));
+            }
+            story.warn(deadEnd.words());
+        }
         for (Requests requests : silent.get()) {
             setup.clients().stop(requests.probe());
             story.warn("Service " + requests.probe().service()
                     + " is judged only by its health, since it never answered Nonet. "
                     + requests.notWorking().orElse("") + ".");
         }
+        return Optional.empty();
     }
 }

@@ -7,24 +7,21 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.Diagnosed;
+import io.nonet.observe.Redaction;
 import io.nonet.observe.Timeline;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Processes;
-import io.nonet.trial.internal.observe.StartReader;
 import io.nonet.trial.internal.observe.StartingGroups;
 import io.nonet.trial.internal.observe.StartingGroups.Stuck;
-import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.start.StartCause.Certainty;
 import io.nonet.trial.internal.start.StartProblems;
 import io.nonet.trial.internal.start.StartRecord;
-import io.nonet.trial.internal.start.StartRules;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -134,7 +131,11 @@ final class StartInquiry implements TrialJobs.StartObserver {
     }
 
     List<Problem> withoutSecrets(List<Problem> problems) {
-        return timeline.redaction()
+        return withoutSecrets(problems, timeline.redaction());
+    }
+
+    static List<Problem> withoutSecrets(List<Problem> problems, Redaction redaction) {
+        return redaction
                 .applyTo(new Diagnosed(new Diagnosis(problems, List.of())))
                 .diagnosis()
                 .problems();
@@ -187,23 +188,5 @@ final class StartInquiry implements TrialJobs.StartObserver {
             }
         }
         return Optional.empty();
-    }
-
-    /** Explains each healthy service whose port leads nowhere, which no check has noticed. */
-    static List<String> deadEnds(TrialJobs jobs) {
-        List<String> found = new ArrayList<>();
-        for (Group group : jobs.groups()) {
-            if (group.isBatch() || StartRules.uncheckedServices(group).isEmpty()) {
-                continue;
-            }
-            TrialJob job = jobs.of(group);
-            job.running.running().stream()
-                    .filter(group::has)
-                    .limit(1)
-                    .flatMap(allocation ->
-                            StartRules.deadEnds(StartReader.read(job, group, List.of(allocation))).stream())
-                    .forEach(cause -> found.add(job.file + ": " + cause.origin().locate(cause.withItsFix())));
-        }
-        return found;
     }
 }

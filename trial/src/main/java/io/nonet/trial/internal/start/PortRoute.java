@@ -152,7 +152,13 @@ final class PortRoute {
                 : "listens on " + Phrases.some(all) + ", but not on port " + label + ", which " + caller() + " uses. ";
         StartCause cause =
                 cause(Certainty.WAITING, all.isEmpty() ? task.origin() : callerOrigin(), text + log.summary());
+        Optional<String> otherLabel = group.ports().stream()
+                .filter(other -> !other.label().equals(label)
+                        && !listening(task, inside(other)).isEmpty())
+                .findFirst()
+                .map(other -> "Let it listen there, or use port = \"" + other.label() + "\", on which it does.");
         return KnownErrors.remedy(start.group(), task, String.join("\n", log.errors()))
+                .or(() -> otherLabel)
                 .map(cause::withRemedy)
                 .orElse(cause);
     }
@@ -213,7 +219,7 @@ final class PortRoute {
     private List<Integer> otherPorts() {
         List<Integer> taken = group.ports().stream()
                 .filter(other -> !other.label().equals(label))
-                .map(other -> other.to() > 0 ? other.to() : start.ports().getOrDefault(other.label(), 0))
+                .map(this::inside)
                 .toList();
         List<Socket> free = start.sockets(task).stream()
                 .filter(socket -> !socket.isUdp() && !taken.contains(socket.port()))
@@ -226,6 +232,10 @@ final class PortRoute {
                 .sorted(Comparator.comparing((Integer number) -> !isMain(number))
                         .thenComparing(number -> number))
                 .toList();
+    }
+
+    private int inside(PortBlock block) {
+        return block.to() > 0 ? block.to() : start.ports().getOrDefault(block.label(), 0);
     }
 
     private boolean isMain(int number) {

@@ -28,6 +28,16 @@ public record StartProblems(String job, String file, boolean isBatch) {
         return problem(isBatch ? "has not completed yet" : "has not started yet", facts, log);
     }
 
+    /** That of a job which is healthy only because no check calls its port. */
+    public Problem unreachable(StartFacts facts) {
+        return problem(
+                "cannot be reached: its port does not lead to task "
+                        + facts.cause().task(),
+                " runs, but answered no request.",
+                facts,
+                Optional.empty());
+    }
+
     /** That of a start which has failed, and which no rule explains. */
     public Problem unexplained(String reason, Origin origin) {
         Finding failure = Findings.at(origin, FindingType.NOT_STARTED.finding(reason));
@@ -49,17 +59,25 @@ public record StartProblems(String job, String file, boolean isBatch) {
     }
 
     private Problem problem(String state, StartFacts facts, Optional<String> log) {
+        int times = facts.cause().times();
+        String fate =
+                switch (times) {
+                    case 0 -> " did not get healthy.";
+                    case 1 -> " failed.";
+                    default -> " failed " + times + " times in the same way.";
+                };
+        return problem(state + ": " + title(facts), fate, facts, log);
+    }
+
+    private Problem problem(String title, String fate, StartFacts facts, Optional<String> log) {
         StartCause cause = facts.cause();
         Group group = facts.start().group().in(job);
-        String seen = "Its instance " + facts.start().allocation().name()
-                + (cause.times() > 1
-                        ? " failed " + cause.times() + " times in the same way."
-                        : cause.times() == 1 ? " failed." : " did not get healthy.");
+        String seen = "Its instance " + facts.start().allocation().name() + fate;
         return new Problem(
                 Severity.DOES_NOT_START,
                 new Subject(job, Optional.of(group.name()), Optional.of(cause.task()), Optional.empty()),
                 file,
-                state + ": " + title(facts),
+                title,
                 evidence(Findings.at(List.of(group), cause.origin(), FindingType.NOT_STARTED.finding(seen)), log),
                 facts.causes().stream()
                         .map(own -> Findings.at(

@@ -60,7 +60,12 @@ record PortSuspicions(GroupBlock group, Function<TaskBlock, Optional<ImageConfig
                 .flatMap(image -> image.ports().stream())
                 .distinct()
                 .toList();
-        if (!exposed.contains(target) && tasks.stream().noneMatch(task -> mayBeTold(task, port, target))) {
+        // A further port, such as one for metrics, is often not declared.
+        boolean areAllTaken = exposed.stream().allMatch(number -> group.ports().stream()
+                .anyMatch(other -> !other.equals(port) && (other.to() == number || other.number() == number)));
+        if (!areAllTaken
+                && !exposed.contains(target)
+                && tasks.stream().noneMatch(task -> mayBeTold(task, port, target))) {
             return Optional.of(mismatch(port, target, exposed, isOnHost ? "static" : "to"));
         }
 

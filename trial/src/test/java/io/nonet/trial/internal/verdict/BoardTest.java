@@ -7,6 +7,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.ProblemWords;
+import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
@@ -158,6 +159,7 @@ class BoardTest {
                     .forEach(advice -> parts.add(
                             "Change " + advice.stanza() + " in the file: " + advice.why() + " " + advice.lines()));
         }
+        Diagnoser.of(results).problems().stream().map(ProblemWords::title).forEach(parts::add);
         return String.join(" ", parts).replaceAll("\\s+", " ");
     }
 }
