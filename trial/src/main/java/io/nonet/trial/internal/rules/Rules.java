@@ -87,7 +87,7 @@ public final class Rules {
             new SlowPowerOn(),
             new LeftOver());
 
-    private static final Rule<TaskFacts> TASK_CAUSES = all(
+    static final Rule<TaskFacts> TASK_CAUSES = all(
             new TemplateRestart(),
             new CheckRestart(),
             new VaultLogin(),

@@ -71,7 +71,7 @@ final class ClusterErrors {
     String withMissingServices(String reason) {
         return cluster.timeline()
                 .redaction()
-                .apply(Stream.concat(Stream.of(reason), missingServices.stream())
+                .apply(Stream.concat(missingServices.stream(), Stream.of(reason))
                         .collect(Collectors.joining("\n")));
     }
 }

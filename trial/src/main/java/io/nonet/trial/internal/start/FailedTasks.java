@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** Explains the tasks that have ended by themselves, or that Nomad could not run. */
 final class FailedTasks {
     private static final Pattern FAILED_CALL = Pattern.compile(
-            "(?i)connect|ECONN|dial |resolve|lookup|ENOTFOUND|EAI_AGAIN|unreachable"
+            "(?i)connect|\\bECONN|dial |resolve|lookup|\\bENOTFOUND|EAI_AGAIN|unreachable"
                     + "|host ?name|host not found|unknown ?host|name resolution|not known|timed? ?out|not ready|unavailable|starting up|wait");
 
     /** As runc words it when the limit is too low even for itself. */

@@ -45,7 +45,7 @@ final class KnownErrors {
                     GroupBlock::isolates,
                     "In a container, localhost is that container alone. The tasks of a group share it with mode = \"bridge\" in the block network."),
             new Row(
-                    "(?i)no such host|host not found|ENOTFOUND|EAI_AGAIN|UnknownHost|not (resolve|translate) host|name resolution|service not known",
+                    "(?i)no such host|host not found|\\bENOTFOUND|EAI_AGAIN|UnknownHost|not (resolve|translate) host|name resolution|service not known",
                     "A name does not resolve. Nomad gives tasks and groups no host names: look a service's address up in a template."),
             new Row(
                     "\\$\\{?NOMAD_\\w+",

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.trial.internal.round.RoundJson;
@@ -72,6 +73,17 @@ class StartRulesTest {
     })
     void onlyAMismatchOrARepeatedFailureEndsTheWait(String name, boolean isHopeless) throws IOException {
         assertThat(facts(working(saved(name), false)).isHopeless(LONG, false)).isEqualTo(isHopeless);
+    }
+
+    @Test
+    void anErrorCodeWithinAnotherWordIsNone() throws IOException {
+        var group = saved("python").group();
+        TaskBlock task = group.block().tasks().get(0);
+
+        assertThat(KnownErrors.remedy(group, task, "ModuleNotFoundError: No module named 'app'"))
+                .isEmpty();
+        assertThat(KnownErrors.remedy(group, task, "Error: getaddrinfo ENOTFOUND db"))
+                .isPresent();
     }
 
     @Test
