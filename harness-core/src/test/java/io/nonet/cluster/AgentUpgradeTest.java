@@ -252,6 +252,7 @@ class AgentUpgradeTest {
     private String self() {
         return """
                 {"Config": {"Datacenter": "dc1", "NodeName": "consul-0", "NodeID": "1", "Server": true, "Version": "%s"},
+                 "DebugConfig": {"ConsulRaftElectionTimeout": "1s"},
                  "Member": {"Name": "consul-0", "Addr": "10.64.0.11", "Port": 8301, "Tags": {}, "Status": 1},
                  "Stats": {"raft": {"state": "Follower", "term": "2", "applied_index": "7", "last_log_index": "7",
                   "commit_index": "7"}}}
