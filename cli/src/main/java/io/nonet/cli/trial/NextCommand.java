@@ -93,7 +93,7 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
         if (found(FindingType.WORK_TOO_SHORT)) {
             return List.of(new Step("if the work is always this short, only run it", typed.onlyStarting()));
         } else if (found(FindingType.MISSING_SERVICE)) {
-            return List.of(new Step("add the job that has the missing service", typed.withFile("OTHER.nomad")));
+            return List.of(new Step("add the file of the job that has the missing service to those of", typed));
         } else if (found(FindingType.CLUSTER_TROUBLE) && !typed.settings().has(ClusterChoice.CLUSTER)) {
             return List.of(new Step(
                     "try again with less load on this host", checkable().with(ClusterChoice.PARALLEL, "1")));

@@ -8,16 +8,11 @@ import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A command line of {@code nonet try} to print. It runs in Docker, and has no value that may be secret. */
 record TryLine(List<String> arguments, Settings settings) {
     TryLine with(Key key, String text) {
         return new TryLine(arguments, settings.with(key, text));
-    }
-
-    TryLine withFile(String name) {
-        return new TryLine(Stream.concat(arguments.stream(), Stream.of(name)).toList(), settings);
     }
 
     /** The same without disturbances, and so without the options that need one. */

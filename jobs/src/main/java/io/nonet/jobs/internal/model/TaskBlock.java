@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -132,5 +133,12 @@ public record TaskBlock(
                         templates.stream().flatMap(template -> template.secrets().get().stream()),
                         secretsInVault.get().stream())
                 .toList();
+    }
+
+    /** Whether its settings or templates have the variable of a port, or this number if it is positive. */
+    public boolean namesPort(String label, int number) {
+        Pattern mention = Pattern.compile("NOMAD_\\w*(PORT|ADDR)_" + label.replaceAll("\\W", ".") + "\\b"
+                + (number > 0 ? "|(?<!\\d)" + number + "(?!\\d)" : ""));
+        return texts.get().stream().anyMatch(mention.asPredicate());
     }
 }

@@ -1,6 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,10 @@ public record Accepted(List<String> findings, List<String> against, String text,
      * @param subject of a failure in a disturbance, such as {@code service web}; may be empty
      */
     public boolean covers(String id, String step, String whole, String subject) {
+        // Earlier releases found that in each disturbance of such work.
+        if (id.equals(FindingType.WORK_TOO_SHORT.id()) && findings.contains(FindingType.NOT_SHOWN.id())) {
+            return true;
+        }
         if (!findings.contains(id) || !coversStep(step)) {
             return false;
         }

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads what there is to see of an instance that starts. What a client does not tell is left empty. */
@@ -54,12 +53,8 @@ public final class StartReader {
     private static Set<String> namedPorts(GroupBlock group) {
         Set<String> named = new HashSet<>();
         for (PortBlock port : group.ports()) {
-            String number = group.innerPort(port.label());
-            Pattern mention = Pattern.compile("NOMAD_(ALLOC_|HOST_)?(PORT|ADDR)_"
-                    + port.label().replaceAll("\\W", ".") + (number.matches("\\d+") ? "|\\b" + number + "\\b" : ""));
-            if (group.tasks().stream()
-                    .flatMap(task -> task.texts().get().stream())
-                    .anyMatch(mention.asPredicate())) {
+            int number = port.to() > 0 ? port.to() : port.number();
+            if (group.tasks().stream().anyMatch(task -> task.namesPort(port.label(), number))) {
                 named.add(port.label());
             }
         }

@@ -24,7 +24,7 @@ final class ShortWork {
 
     private ShortWork() {}
 
-    /** Empty for other jobs, and for work that lasts long enough. */
+    /** Empty for other jobs, and if the work of any lasts long enough. */
     static Optional<Ending> of(TrialJobs jobs, Redaction redaction) {
         if (!jobs.areBatchJobs()) {
             return Optional.empty();
@@ -36,12 +36,10 @@ final class ShortWork {
                     .ifPresent(time -> lines.add("Job " + job.id() + " completed its work in " + Phrases.seconds(time)
                             + ", before any disturbance could hit it."));
         }
-        if (lines.isEmpty()) {
+        if (lines.size() < jobs.all.size()) {
             return Optional.empty();
         }
-        if (lines.size() < jobs.all.size()) {
-            lines.add("The other jobs work for long enough: try them by themselves.");
-        } else if (jobs.all.stream().noneMatch(job -> job.substitutes.standIns())) {
+        if (jobs.all.stream().noneMatch(job -> job.substitutes.standIns())) {
             lines.add(
                     "To see whether interrupted work is lost or repeated, give it work for 10 s, with --var, --meta or --payload.");
         }

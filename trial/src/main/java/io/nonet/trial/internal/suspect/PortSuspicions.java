@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Compares the ports that the services of a group use with those that its containers get, and that their images expose. */
@@ -81,8 +80,6 @@ record PortSuspicions(GroupBlock group, Function<TaskBlock, Optional<ImageConfig
 
     /** Whether the job may tell a task to listen at a port: by its variable, by its number, or in a file whose text is elsewhere. */
     private static boolean mayBeTold(TaskBlock task, PortBlock port, int number) {
-        Pattern mention = Pattern.compile("NOMAD_\\w*(PORT|ADDR)_"
-                + port.label().replaceAll("\\W", ".") + "\\b" + (number > 0 ? "|(?<!\\d)" + number + "(?!\\d)" : ""));
-        return !task.artifacts().isEmpty() || task.texts().get().stream().anyMatch(mention.asPredicate());
+        return !task.artifacts().isEmpty() || task.namesPort(port.label(), number);
     }
 }
