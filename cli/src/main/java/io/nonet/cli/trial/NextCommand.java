@@ -2,6 +2,7 @@ package io.nonet.cli.trial;
 
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Subject;
 import io.nonet.observe.Verdict;
@@ -68,7 +69,17 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
             }
             case DATA_AT_RISK -> {
                 steps.add(testData());
-                asCache(worst).ifPresent(steps::add);
+                // A risk alone fails no trial, so the way to a pass depends on what else there is.
+                Optional<Problem> failure = open.problems().stream()
+                        .filter(problem -> problem.severity() != Severity.DATA_AT_RISK)
+                        .findFirst();
+                if (failure.isPresent()) {
+                    steps.add(after(failure.get()).get(0));
+                } else if (!outcome.result().survived()) {
+                    steps.add(afterDoubt().get(0));
+                } else {
+                    asCache(worst).ifPresent(steps::add);
+                }
             }
             // --recovery would hide its cause.
             case AVOIDABLE_OUTAGE -> {
@@ -133,7 +144,7 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
                 ? new Step(
                         "let Nonet try the changes, and write those that help into your file",
                         command + " --fix --write")
-                : new Step("fix the first problem, and try again", command);
+                : new Step("fix problem " + (open.problems().indexOf(problem) + 1) + ", and try again", command);
     }
 
     private Step testData() {

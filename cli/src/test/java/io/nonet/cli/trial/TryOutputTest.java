@@ -236,7 +236,7 @@ class TryOutputTest {
         FAILED       # OUTAGE SINGLE_DOWNTIME                     # --recovery
         FAILED       # OUTAGE SINGLE_DOWNTIME NO_WRITES NOT_SHOWN # --recovery --no-writes
         FAILED       # OUTAGE SINGLE_DOWNTIME OUT_OF_MEMORY       #
-        FAILED       # OUTAGE SINGLE_DOWNTIME UNMOUNTED_VOLUME    # --recovery --records
+        FAILED       # OUTAGE SINGLE_DOWNTIME UNMOUNTED_VOLUME    # --recovery --records, --recovery
         FAILED       # OUTAGE SINGLE_DOWNTIME EMPTY_VOLUME        # --recovery, --recovery --records
         FAILED       # FAILED_REQUESTS RETRY                      # , --retry
         INCONCLUSIVE # NOT_CHECKED                                # --check, --against
