@@ -235,12 +235,12 @@ public final class Main implements Callable<Integer> {
                 (name, command) -> line.addSubcommand(name, command.get().toCommandLine(context)));
         line.addSubcommand("help", new CommandLine.HelpCommand());
         new HelpGroups()
-                .add("Test your jobs", "try init report")
+                .add("Test Consul and Nomad", "scenario report torture judge bug")
                 .add("Launch and remove a cluster", "up status list stop start down sweep")
                 .add("Work with it", "env ui dashboard exec logs cp image forward load")
                 .add("Break and heal it", "partition slow loss disk starve kill pause resume restart seal faults heal")
                 .add("Operate it", "upgrade configure node snapshot rotate")
-                .add("Test Consul and Nomad", "scenario torture judge bug")
+                .add("Test your jobs", "try init")
                 .add("Set up Nonet", "doctor selftest versions completion help")
                 .arrangeCommands(line);
         return configure(line);

@@ -28,7 +28,7 @@ final class CommandsPage {
             <!-- ReferencePagesTest generates this page from the code. Change the commands' help, not this file. -->
 
             `nonet COMMAND --help` prints the same. Each command also takes `--debug`, which logs each step and prints stack traces.
-            [Exit codes, variables and files](../commands.md) have a page of their own.
+            [Exit codes, variables and files](exit-codes.md) have a page of their own.
             """);
 
     private CommandsPage() {}

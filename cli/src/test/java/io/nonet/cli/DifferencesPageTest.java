@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/differences.md} follows from the table of differences. */
+/** {@code docs/reference/differences.md} follows from the table of differences. */
 class DifferencesPageTest {
     private static final String PAGE = """
             # Where Nonet differs from a stock install
@@ -64,7 +64,7 @@ class DifferencesPageTest {
                         .collect(joining()));
         Path made = Files.writeString(Path.of("target/differences.md"), page);
 
-        assertThat(Path.of("../docs/differences.md"))
+        assertThat(Path.of("../docs/reference/differences.md"))
                 .as("the page is outdated; run: cp cli/target/differences.md docs/")
                 .hasSameTextualContentAs(made, UTF_8);
     }

@@ -74,10 +74,10 @@ class DocumentationTest {
     @ParameterizedTest
     @CsvSource({
         "README.md, own-job-test, shop/LeaderTest",
-        "docs/junit.md, own-job-test, shop/ElectionTest",
+        "docs/reference/junit.md, own-job-test, shop/ElectionTest",
         "docs/library.md, own-job-test, shop/ShopTest",
-        "docs/library.md, spring-service, orders/HeartbeatTest",
-        "docs/library.md, spring-service, orders/OrdersIT"
+        "docs/reference/library.md, spring-service, orders/HeartbeatTest",
+        "docs/reference/library.md, spring-service, orders/OrdersIT"
     })
     void wholeTestsAreThoseOfTheExampleProject(String page, String project, String test) throws IOException {
         String source =
@@ -88,12 +88,12 @@ class DocumentationTest {
     @Test
     void everyScenarioIsDocumented() throws IOException {
         List<String> missing = new ArrayList<>();
-        List<String> scenarios = Files.readAllLines(ROOT.resolve("docs/scenarios.md"));
+        List<String> scenarios = Files.readAllLines(ROOT.resolve("docs/reference/scenarios.md"));
         assertThat(TestingScenarios.summaries()).isNotEmpty();
         TestingScenarios.summaries().forEach((name, summary) -> {
             String row = "| `" + name + "` | " + summary + " |";
             if (scenarios.stream().noneMatch(line -> line.contains(row))) {
-                missing.add("docs/scenarios.md: " + row);
+                missing.add("docs/reference/scenarios.md: " + row);
             }
         });
         assertThat(missing).as("text that the documents lack").isEmpty();
@@ -101,7 +101,7 @@ class DocumentationTest {
 
     @Test
     void everyKindOfRandomFaultIsDocumented() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/faults.md"));
+        String page = Files.readString(ROOT.resolve("docs/reference/faults.md"));
 
         assertThat(page.substring(page.indexOf("## Random faults")))
                 .contains(Fault.Kind.supported().stream()

@@ -32,9 +32,9 @@ class FindingsPageTest {
             | [note](#notes) | It does not change the result, but you should look at it. |
             | [context](#context), [detail](#details) | It asks for nothing. The page and `--verbose` show it, and the JSON lists it as a note. |
 
-            Where Nonet knows the lines to change, the result has them. [`--fix`](fix.md) tries those lines for you.
+            Where Nonet knows the lines to change, the result has them. [`--fix`](reference/fix.md) tries those lines for you.
 
-            If you can live with a finding, or will fix it later, [accept it](repository.md#accept-a-finding) in `nonet.yaml` and give the reason. Nonet still
+            If you can live with a finding, or will fix it later, [accept it](reference/repository.md#accept-a-finding) in `nonet.yaml` and give the reason. Nonet still
             shows it, but it no longer fails the run. Causes and notes need no such entry.
             """;
 

@@ -29,8 +29,8 @@ final class KeysPage {
 
             <!-- ReferencePagesTest generates this page from the JSON Schema. Change the schema, not this file. -->
 
-            `nonet init --schema` prints the same as a [JSON Schema](nonet.schema.json) for your editor. [A repository of jobs](../repository.md)
-            and [layouts and topology files](../topology.md) explain the file with examples. `NAME` stands for a name of your choice.
+            `nonet init --schema` prints the same as a [JSON Schema](nonet.schema.json) for your editor. [A repository of jobs](repository.md)
+            and [layouts and topology files](topology.md) explain the file with examples. `NAME` stands for a name of your choice.
             """);
 
     private KeysPage(JsonNode schema) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables of {@code docs/version-differences.md} are those of the code. After a change, copy them from {@code cli/target/versions.md}.
+ * The tables of {@code docs/reference/version-differences.md} are those of the code. After a change, copy them from {@code cli/target/versions.md}.
  */
 class VersionsPageTest {
     @Test
@@ -43,10 +43,10 @@ class VersionsPageTest {
                 + "\n";
         Files.writeString(Path.of("target", "versions.md"), facts + settings);
 
-        assertThat(Path.of("..", "docs", "version-differences.md"))
+        assertThat(Path.of("..", "docs", "reference", "version-differences.md"))
                 .content(UTF_8)
                 .contains(facts, settings);
-        assertThat(Path.of("..", "docs", "versions.md"))
+        assertThat(Path.of("..", "docs", "reference", "versions.md"))
                 .content(UTF_8)
                 .contains(VersionFacts.newestRead(Agent.CONSUL), VersionFacts.newestRead(Agent.NOMAD));
     }

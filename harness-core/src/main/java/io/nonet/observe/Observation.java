@@ -130,7 +130,7 @@ public sealed interface Observation {
     /**
      * {@code stock-difference}: a way in which the cluster differs from a stock install. It is recorded by itself if it bears on the verdict.
      *
-     * @param id stable, such as {@code image-pull}; {@code docs/differences.md} lists them
+     * @param id stable, such as {@code image-pull}; {@code docs/reference/differences.md} lists them
      */
     @JsonTypeName("stock-difference")
     record StockDifference(String id, String text) implements Observation {

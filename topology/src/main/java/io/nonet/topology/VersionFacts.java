@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The table of what differs between versions of Consul and Nomad; {@link JobSetting} has its rows about job files. Code that depends on a
- * version asks a row that has a name here. {@code docs/version-differences.md} shows the table, and {@code nonet selftest} compares it with a cluster.
+ * version asks a row that has a name here. {@code docs/reference/version-differences.md} shows the table, and {@code nonet selftest} compares it with a cluster.
  *
  * <p>To add a fact, add a row here and a line to {@code VersionFactsTest}. {@code VersionsPageTest} then writes the
  * tables to copy into that page. If a cluster shows the fact in seconds, let {@code FactChecks} look for it.

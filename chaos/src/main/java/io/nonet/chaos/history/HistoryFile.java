@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a file of events: one JSON object a line, or Jepsen's {@code history.edn}; see {@code docs/consistency.md}. */
+/** Reads a file of events: one JSON object a line, or Jepsen's {@code history.edn}; see {@code docs/reference/consistency.md}. */
 final class HistoryFile {
     private static final int MAX_SHOWN = 80;
     private static final Set<String> MODES = Set.of("default", "consistent", "stale");

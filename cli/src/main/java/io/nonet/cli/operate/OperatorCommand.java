@@ -34,7 +34,7 @@ abstract class OperatorCommand extends ClusterCommand {
             if (e.problems().stream().anyMatch(problem -> problem.contains(" has no leader"))) {
                 terminal.say(
                         "nonet: if healing does not help: servers that have lost their quorum, or all their addresses at once, need a peers.json:"
-                                + " see \"A lost quorum\" in docs/operations.md");
+                                + " see \"A lost quorum\" in docs/reference/operations.md");
             }
             throw e;
         } finally {

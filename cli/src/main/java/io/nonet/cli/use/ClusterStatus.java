@@ -202,7 +202,7 @@ public record ClusterStatus(
         return votes.values().stream()
                 .flatMap(own -> own.lostQuorum().stream())
                 .map(loss -> loss + " Bring the voters back with ./nonet heal" + nameOption(cluster.name())
-                        + ", or see \"A lost quorum\" in docs/operations.md.")
+                        + ", or see \"A lost quorum\" in docs/reference/operations.md.")
                 .toList();
     }
 

@@ -72,7 +72,7 @@ class ShippedScenariosTest {
 
     @Test
     void kubernetesGuideNamesExistingScenarios() throws IOException {
-        List<String> shownBy = Files.readAllLines(Path.of("../docs/from-kubernetes.md")).stream()
+        List<String> shownBy = Files.readAllLines(Path.of("../docs/reference/from-kubernetes.md")).stream()
                 .filter(line -> line.startsWith("| "))
                 .skip(1)
                 .map(row -> row.split("\\|")[4])

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * All the ways in which Nonet's clusters differ from a stock install: the vendor's packages and defaults, on machines of their own. The
- * reports and {@code docs/differences.md} follow from this table, and {@code StockAgentsIT} compares it with the agents.
+ * reports and {@code docs/reference/differences.md} follow from this table, and {@code StockAgentsIT} compares it with the agents.
  */
 public enum KnownDifference {
     CONSUL_MULTIPLIER(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PromiseTest {
     /** Tests run in the module's folder. */
-    private static final Path DOCUMENT = Path.of("../docs/consistency.md");
+    private static final Path DOCUMENT = Path.of("../docs/reference/consistency.md");
 
     @Test
     void theDocumentationHasAllPromisesAndQuotes() throws IOException {
