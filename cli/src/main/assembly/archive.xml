@@ -37,6 +37,7 @@
                 <include>examples/*.yaml</include>
                 <include>examples/*.hcl</include>
                 <include>examples/ci/**</include>
+                <include>examples/recipes/*.hcl</include>
                 <include>examples/gradle/*.gradle</include>
                 <include>examples/gradle/*.hcl</include>
                 <include>examples/gradle/src/**</include>

@@ -64,15 +64,22 @@ import picocli.CommandLine.Spec;
 /** The {@code nonet} program: parses the command line, runs the command, and turns its result into an exit code. */
 @Command(
         name = "nonet",
-        description = "Launches a nine-node Consul and Nomad cluster, breaks it on purpose and reports what happened.",
+        description = {
+            "Launches a nine-node Consul and Nomad cluster, breaks it on purpose and reports what happened.",
+            "",
+            "  Test in CI:                ./nonet scenario run partition, or JUnit (docs/library.md)",
+            "  Reproduce an incident:     ./nonet up, then inject faults (docs/incidents.md)",
+            "  Validate on DigitalOcean:  ./nonet scenario run partition --on digitalocean",
+            ""
+        },
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./nonet try web.nomad          test whether this job survives failures",
             "  ./nonet up                     launch the nine nodes",
             "  eval \"$(./nonet env)\"          connect the consul and nomad commands to them",
             "  ./nonet exec consul-0 -- sh    open a shell on a node",
             "  ./nonet down                   remove everything",
+            "  ./nonet try web.nomad          test whether this job survives failures",
             "",
             "Exit codes: 0 success, 1 failed or not ready, 2 inconclusive (for example, a fault had no effect),",
             "3 unsupported environment (the message says what to do), 64 invalid usage, 70 internal error,",

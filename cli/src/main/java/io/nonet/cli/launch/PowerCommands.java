@@ -71,8 +71,7 @@ public final class PowerCommands {
             description = {
                 "Starts a cluster again after nonet stop, or after this computer was off or asleep: starts"
                         + " its machines, heals all faults, and waits until it is ready, for up to 3 minutes, or longer with slower timers.",
-                "Expired certificates are renewed for three days. The ports of the cluster on this computer"
-                        + " change, so run nonet env again in shells that use it."
+                "Expired certificates are renewed for three days. The cluster keeps its ports on this host."
             },
             footer = {"  ./nonet start", "  ./nonet start --name other"})
     public static final class Start extends ClusterCommand {

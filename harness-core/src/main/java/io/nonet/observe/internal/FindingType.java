@@ -19,7 +19,7 @@ public enum FindingType {
             "Requests failed although nothing had crashed, as in a drain or an update. After a crash, it means"
                     + " that a new instance was listed as healthy and failed its requests for too long.",
             "If a few fail each time an instance stops, add a `shutdown_delay`. If many fail in a row, set"
-                    + " `max_parallel = 1` in `update` or `migrate`, or start a `canary` first. If they fail when an"
+                    + " `max_parallel = 1` in `update`, or start a `canary` first. If they fail when an"
                     + " instance starts, give the service a `check` that asks what its callers ask. A single"
                     + " instance cannot answer while it is replaced, so run two, or allow the outage with"
                     + " `--max-outage`."),
