@@ -209,7 +209,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         return isUnsupported ? ExitCode.UNUSABLE : ExitCode.INCONCLUSIVE;
     }
 
-    /** {@code docs/reference/repository.md} lists the fields. */
+    /** {@code docs/formats/repository-result.md} lists the fields. */
     ObjectNode json(Optional<Path> page) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()

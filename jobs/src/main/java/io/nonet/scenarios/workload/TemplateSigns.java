@@ -100,7 +100,8 @@ final class TemplateSigns {
                         "the file as it is meant: " + gap + " looks like a gap of " + TemplateLanguage.TERRAFORM.words()
                                 + ", and stays as it is. Render it first, as docs/reference/templates.md shows")
                 .or(() -> Optional.of("the file as it is meant: {% include %} looks like a part of "
-                                + TemplateLanguage.JINJA.words() + ". Render it first, as docs/reference/templates.md shows")
+                                + TemplateLanguage.JINJA.words()
+                                + ". Render it first, as docs/reference/templates.md shows")
                         .filter(any -> job.templates().stream()
                                 .anyMatch(template ->
                                         template.content().get().text().contains("{% include "))));
