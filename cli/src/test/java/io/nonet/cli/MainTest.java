@@ -78,7 +78,7 @@ class MainTest {
         assertThat(terminal.printed().lines().filter(line -> line.matches("  [a-z]+ .*")))
                 .first()
                 .asString()
-                .startsWith("  try ");
+                .startsWith("  scenario ");
         assertThat(terminal.printed())
                 .containsSubsequence("--stand-ins", "--acl")
                 .doesNotContain("Others:");
