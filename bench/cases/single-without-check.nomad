@@ -1,5 +1,5 @@
 # expect 1 has downtime, since it runs a single instance
-# options: --against rolling-update --layout single --cache sessions
+# options: --against lost-client --cache sessions
 # never (?i)its check|the check of|count += 2
 # The only instance is listed five seconds before it listens. It has no check to blame, and one would not shorten its downtime.
 job "sessions" {

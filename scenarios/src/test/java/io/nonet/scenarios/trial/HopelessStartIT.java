@@ -118,7 +118,8 @@ class HopelessStartIT {
                 }
                 """);
 
-        FixResult fix = Trial.of(job).against(Disturbance.LOST_CONSUL_AGENT).fix(cluster);
+        FixResult fix =
+                Trial.of(job).against(Disturbance.ROLLING_UPDATE).withRecovery().fix(cluster);
 
         assertThat(fix.before().diagnosis().worst().orElseThrow().severity())
                 .isEqualTo(Diagnosis.Severity.DOES_NOT_START);
