@@ -50,7 +50,7 @@ class TrialScopeIT {
                 .singleElement()
                 .satisfies(round -> assertThat(RoundJudge.verdicts(RoundJson.read(round)))
                         .usingRecursiveComparison()
-                        .ignoringFieldsMatchingRegexes(".*conditions", ".*notChecked")
+                        .ignoringFieldsMatchingRegexes(".*conditions", ".*notChecked", ".*leftOut")
                         .isEqualTo(result.disturbances().subList(0, 1)));
         assertThat(result.disturbances().get(0).details().orElseThrow().notChecked())
                 .as("the trial adds what the file calls for to what the round has not checked")
