@@ -34,8 +34,11 @@ record StartFix(JobCopies copies, Function<List<Change>, TrialOutcome> trial) {
             last = trial.apply(List.copyOf(changes));
         }
         if (!changes.isEmpty() && hasStarted(last)) {
-            changes.forEach(change ->
-                    decisions.add(new Decision(change, Fate.KEPT, "The job starts with it, and did not without it.")));
+            String proof = changes.size() == 1
+                    ? "The job starts with it, and did not without it."
+                    : "The job starts with these %d changes together, and did not without them."
+                            .formatted(changes.size());
+            changes.forEach(change -> decisions.add(new Decision(change, Fate.KEPT, proof)));
             return new FoundChanges(decisions, Optional.of(last));
         }
         String reason =
