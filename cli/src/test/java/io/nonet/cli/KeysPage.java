@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -13,6 +15,7 @@ import java.util.stream.StreamSupport;
 /** Writes {@code docs/reference/keys.md} from the JSON Schema of {@code nonet.yaml}. */
 final class KeysPage {
     private static final Set<String> ABOUT_JOBS = Set.of("defaults", "jobs", "exclude");
+    private static final Pattern OPTION = Pattern.compile("The option is (--[a-z-]+)");
 
     /** Definitions that have a section of their own, with the words that link to it. */
     private static final Map<String, String> LINKS = Map.of(
@@ -79,14 +82,22 @@ final class KeysPage {
                 continue;
             }
             boolean isRequired = texts(mapping.path("required")).anyMatch(key::equals);
-            String meaning = value.path("description").asText() + (isRequired ? " Required." : "");
-            rows.add("| `%s%s` | %s | %s |\n".formatted(prefix, key, forms(value), Markdown.cell(meaning)));
+            String meaning = meaning(value.path("description").asText()) + (isRequired ? " Required." : "");
+            rows.add("| `%s%s` | %s | %s |\n".formatted(prefix, key, forms(value), meaning));
             if (!ABOUT_JOBS.contains(prefix + key)) {
                 rows.addAll(rows(value, prefix + key + ".", any -> true));
                 rows.addAll(rows(value.path("additionalProperties"), prefix + key + ".NAME.", any -> true));
             }
         }
         return rows;
+    }
+
+    /** The page of the commands explains the options, so a key that is one only links there. */
+    private static String meaning(String description) {
+        Matcher option = OPTION.matcher(description);
+        return option.find()
+                ? "See [`%s`](commands.md#nonet-try).".formatted(option.group(1))
+                : Markdown.cell(description);
     }
 
     /** What a value may be, in words. */
