@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>A block {@code sh} is run. It must exit with 0, unless it has a comment such as {@code # exits with 1}.
  *   <li>A block {@code text} has lines of the last command's output. Its times and its numbers of requests may differ.
  *   <li>A block {@code diff} is an edit of the file that its first line names.
- *   <li>A block {@code yaml} is a new file, which its first line names.
  * </ul>
  */
 @Tag("alone")
@@ -53,7 +52,6 @@ class TutorialIT {
                 case "sh" -> run(block.group(2));
                 case "text" -> compare(block.group(2));
                 case "diff" -> edit(block.group(2));
-                case "yaml" -> create(block.group(2));
                 default -> throw new AssertionError("This test cannot follow the block " + block.group());
             }
         }
@@ -130,12 +128,6 @@ class TutorialIT {
 
     private Path fileOf(String block) {
         return here.resolve(block.lines().findFirst().orElseThrow().replaceFirst("^# ", ""));
-    }
-
-    private void create(String text) throws IOException {
-        Path file = fileOf(text);
-        Files.createDirectories(file.resolve("..").normalize());
-        Files.writeString(file, text);
     }
 
     private void edit(String diff) throws IOException {
