@@ -48,7 +48,7 @@ public enum FindingType {
     NOT_BACK(
             Gravity.LASTING,
             Accept.YES,
-            "Requests still failed after the job had had its time to recover. Often a task still uses the address"
+            "Requests still failed after the job's time to recover had passed. Often a task still uses the address"
                     + " of an instance that has moved.",
             "Make the program look up its services again, and reconnect, when a connection fails."),
     UNHEALTHY(
@@ -231,12 +231,12 @@ public enum FindingType {
     INCONCLUSIVE(
             Gravity.DOUBT,
             Accept.NO,
-            "The job got no verdict because your computer, the cluster or Nonet has failed. The text says how.",
+            "The job got no verdict because your host, the cluster or Nonet has failed. The text says how.",
             "Remove the reason, and try again."),
     CLUSTER_TROUBLE(
             Gravity.DOUBT,
             Accept.NO,
-            "The job failed while your computer was too busy, or while a node failed that Nonet had not disturbed,"
+            "The job failed while your host was too busy, or while a node failed that Nonet had not disturbed,"
                     + " and [that can explain the failure](reference/verdict.md#a-busy-host).",
             "Try again with less running, or with `--parallel 1`."),
     IMAGE_PULL(
@@ -248,18 +248,18 @@ public enum FindingType {
     CONTROL_FAILED(
             Gravity.DOUBT,
             Accept.NO,
-            "The job failed on a version of Consul or Nomad that Nonet was never tested with, and a sound job of"
+            "The job failed on a version of Consul or Nomad that Nonet was never tested with, and a known-good job of"
                     + " Nonet's own did not pass either.",
             "Run `nonet selftest` with that version, or try the job on the default versions."),
     CHANGE_NOT_CHECKED(
             Gravity.DOUBT,
             Accept.NO,
             "The job has changed, but the run has not checked it: it was not rendered, an accepted finding ended it early, or its file has dropped out of `nonet.yaml`.",
-            "Add `--render` to a dry run, mend what was accepted, or [list the file again](reference/repository.md#a-job-that-has-dropped-out). Or [exclude](reference/repository.md#exclude-files) the file, with a reason."),
+            "Add `--render` to a dry run, fix what was accepted, or [list the file again](reference/repository.md#a-job-that-has-dropped-out). Or [exclude](reference/repository.md#exclude-files) the file, with a reason."),
     UNSUPPORTED(
             Gravity.DOUBT,
             Accept.YES,
-            "Your computer lacks something that the job needs, such as an image that it cannot pull.",
+            "Your host lacks something that the job needs, such as an image that it cannot pull.",
             "The text says what to do. If your CI will never have that, accept this finding with a `text`."),
     SKIPPED(
             Gravity.DOUBT,
@@ -282,7 +282,7 @@ public enum FindingType {
             Gravity.DOUBT,
             Accept.YES,
             "The disturbance ran, but proved nothing about this job. For example, a fault met no call, or the job"
-                    + " refused a value that Nonet had made up.",
+                    + " refused one of Nonet's placeholders.",
             "The text says why, and names the option that helps if there is one, such as `--hold`."),
     NOT_CHECKED(
             Gravity.DOUBT,
@@ -305,7 +305,7 @@ public enum FindingType {
     UNSTABLE_TEMPLATE(
             Gravity.CAUSE,
             Accept.NO,
-            "A template has another text each time it is rendered, and so restarts its task although no value has changed.",
+            "A template renders a different text each time, and so restarts its task although no value has changed.",
             "Remove `timestamp`, or whatever else changes each time, from the templates of the task. A `splay` does not help."),
     ADDRESS_IN_ENV(
             Gravity.CAUSE,
@@ -408,7 +408,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "After a reboot, the CNI plugin refused an instance its address in the bridge network, because it still had the old lease.",
-            "Drain a client before you reboot it, or give the group the network mode `host`. Nomad 1.9.4 has mended this."),
+            "Drain a client before you reboot it, or give the group the network mode `host`. Nomad 1.9.4 fixes this."),
     UNCHECKED_LOOKUP(
             Gravity.CAUSE,
             Accept.NO,
@@ -637,7 +637,7 @@ public enum FindingType {
     NO_WRITES(
             Gravity.NOTE,
             Accept.NO,
-            "Nonet could not write to a database or a broker, for example because its login failed. If the service"
+            "Nonet could not write to a database or a broker, for example because its credentials were refused. If the service"
                     + " then got only TCP connections, and you gave no check, the result is inconclusive.",
             "Remove the reason in the text, or check the data with `--records` or `--check`."),
     STOPPED_WITHOUT_DELAY(
@@ -695,7 +695,7 @@ public enum FindingType {
     CONTROL_PASSED(
             Gravity.CONTEXT,
             Accept.NO,
-            "The job failed on an untested version, on which a sound job of Nonet's own survived.",
+            "The job failed on an untested version, on which a known-good job of Nonet's own survived.",
             "Trust the failure."),
     WRITES(
             Gravity.DETAIL,
