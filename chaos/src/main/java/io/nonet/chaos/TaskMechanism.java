@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Injects, proves and heals a fault of the traffic of tasks. */
 class TaskMechanism extends Mechanism {
     private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final String NO_CALL =
+            "no call that the fault would hit: no caller runs, no instance takes TCP connections at the address of a node, or the client's agents do not answer";
 
     final TaskTraffic traffic;
 
@@ -53,12 +55,11 @@ class TaskMechanism extends Mechanism {
     @Override
     void checkBefore() {
         order().install();
-        List<Seen> seen = await("before the fault, calls get through", false, all -> all.stream()
-                .allMatch(Seen::works));
-        if (seen.isEmpty()) {
-            throw new FaultException(
-                    "The fault would hit nothing: no caller runs, or no instance takes TCP connections at the address of a node.");
-        }
+        // A probe also finds no call if a client's agent answers late.
+        List<Seen> seen = await(
+                "before the fault, calls get through",
+                false,
+                all -> !all.isEmpty() && all.stream().allMatch(Seen::works));
         if (!seen.stream().allMatch(Seen::isTold)) {
             throw new UnsupportedFaultException(
                     "This kernel cannot tell apart the tasks on a client's own network: it needs cgroup v2, and nft_socket of Linux 5.13. Name a node as the caller, or all callers.");
@@ -129,8 +130,7 @@ class TaskMechanism extends Mechanism {
                     .map(Seen::words)
                     .limit(3)
                     .collect(Collectors.joining("; "));
-            throw new FaultException(
-                    "Expected: " + what + "; found " + (wrong.isEmpty() ? "no instance that takes calls" : wrong), e);
+            throw new FaultException("Expected: " + what + "; found " + (wrong.isEmpty() ? NO_CALL : wrong), e);
         }
     }
 }

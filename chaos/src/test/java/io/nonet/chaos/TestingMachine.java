@@ -1,10 +1,12 @@
 package io.nonet.chaos;
 
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.config.MachineFile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +25,7 @@ public final class TestingMachine implements PartialMachine {
 
     private final Map<String, String> outputs = new ConcurrentHashMap<>();
     private final List<String> commands = new CopyOnWriteArrayList<>();
+    private volatile HostSpeed speed = HostSpeed.USUAL;
     private volatile boolean up = true;
     private volatile Optional<String> error = Optional.empty();
     private volatile Duration commandDuration = Duration.ZERO;
@@ -42,6 +45,12 @@ public final class TestingMachine implements PartialMachine {
     /** Sets how long each command takes on the cluster's clock. */
     public TestingMachine takes(Duration duration) {
         commandDuration = duration;
+        return this;
+    }
+
+    /** Sets the speed that the first command measures. */
+    TestingMachine measures(HostSpeed newSpeed) {
+        speed = newSpeed;
         return this;
     }
 
@@ -87,6 +96,15 @@ public final class TestingMachine implements PartialMachine {
     @Override
     public boolean isUp() {
         return up;
+    }
+
+    @Override
+    public void write(List<MachineFile> files) {}
+
+    /** Unknown until a command has run, like that of a container. */
+    @Override
+    public HostSpeed hostSpeed() {
+        return commands.isEmpty() ? HostSpeed.USUAL : speed;
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import io.nonet.client.nomad.NomadAcl;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.topology.Role;
@@ -87,7 +88,13 @@ public record TaskTraffic(Cluster cluster) {
                     .secretId();
             files.add(new MachineFile(FOLDER + "token", "X-Nomad-Token: " + token + "\n", 0600));
         }
-        Parallel.forEach(machines, machine -> machine.write(files));
+        Parallel.forEach(machines, machine -> {
+            machine.write(files);
+            if (machine.hostSpeed().equals(HostSpeed.USUAL)) {
+                // Orders carry time limits, and only a command measures the host.
+                machine.exec(LIMIT, List.of("true"));
+            }
+        });
     }
 
     /** The part that all orders to a machine have. */
