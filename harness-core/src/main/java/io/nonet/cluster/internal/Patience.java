@@ -1,6 +1,8 @@
 package io.nonet.cluster.internal;
 
+import java.io.EOFException;
 import java.io.InterruptedIOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Tells a refusal from no answer yet. An answer or a refusal is a fact at once. A missed time limit is none, since a busy host misses it,
@@ -67,7 +70,7 @@ public final class Patience {
         Function<Duration, Optional<T>> round = limit -> {
             for (S server : List.copyOf(open)) {
                 try {
-                    return Optional.of(call.apply(server, limit));
+                    return Optional.of(againAfterHangUp(() -> call.apply(server, limit)));
                 } catch (RuntimeException e) {
                     failures.add(e);
                     if (!isTimeout(e)) {
@@ -81,13 +84,37 @@ public final class Patience {
                 .orElseThrow(() -> failures.get(failures.size() - 1));
     }
 
+    /**
+     * An agent closes a connection whose request has not come within 5 s ({@code https_handshake_timeout}), and on a slow host the first
+     * call of a process takes longer. Docker closes each connection to a dead agent, so the second hang-up is a fact.
+     */
+    private static <T> T againAfterHangUp(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (RuntimeException e) {
+            if (isTimeout(e) || causes(e).stream().noneMatch(Patience::isHangUp)) {
+                throw e;
+            }
+            return call.get();
+        }
+    }
+
+    /** The subclasses of {@link SocketException} are for a connection that was never made. */
+    private static boolean isHangUp(Throwable cause) {
+        return cause instanceof EOFException || cause.getClass() == SocketException.class;
+    }
+
     /** Whether a failure says only that there was no answer in time. */
     public static boolean isTimeout(Throwable failure) {
+        return causes(failure).stream()
+                .anyMatch(cause -> cause instanceof InterruptedIOException || cause instanceof TimeoutException);
+    }
+
+    private static List<Throwable> causes(Throwable failure) {
+        List<Throwable> causes = new ArrayList<>();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof InterruptedIOException || cause instanceof TimeoutException) {
-                return true;
-            }
+            causes.add(cause);
         }
-        return false;
+        return causes;
     }
 }

@@ -3,12 +3,16 @@ package io.nonet.cluster.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.EOFException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class PatienceTest {
@@ -35,6 +39,19 @@ class PatienceTest {
     }
 
     @Test
+    void aServerThatHangsUpIsAskedOnceMore() {
+        assertThat(attemptsAfter(new IOException("unexpected end of stream", new EOFException())))
+                .isEqualTo(2);
+        assertThat(attemptsAfter(new SocketException("Connection reset"))).isEqualTo(2);
+    }
+
+    @Test
+    void theSecondHangUpIsAFact() {
+        assertThatThrownBy(() -> attemptsAfter(new EOFException("first"), new EOFException("second")))
+                .hasRootCauseMessage("second");
+    }
+
+    @Test
     void silenceIsAFactAfterThirtySeconds() {
         assertThatThrownBy(() -> first(false, NEVER)).matches(Patience::isTimeout);
         assertThat(limits).containsExactly(2L, 4L, 8L, 16L);
@@ -54,6 +71,21 @@ class PatienceTest {
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }
+    }
+
+    /** Calls a server that answers after these failures. */
+    private static int attemptsAfter(IOException... failures) {
+        AtomicInteger attempts = new AtomicInteger();
+        return Patience.call(
+                Duration.ofSeconds(2),
+                limit -> {
+                    int attempt = attempts.incrementAndGet();
+                    if (attempt <= failures.length) {
+                        throw new UncheckedIOException(failures[attempt - 1]);
+                    }
+                    return attempt;
+                },
+                () -> false);
     }
 
     /** @param servers the seconds that each takes */
