@@ -1,8 +1,11 @@
 # A service, and a caller of each driver on the node's own network. Only their control groups tell them apart. Each caller keeps the
 # outcome of its last call in the file "outcome" of its allocation.
+#
+# An emulated host has little processor time left for the agents, so the calls are rare, and there are no processes that collect logs.
+# Nomad also fails a Docker task whose collector takes a minute to start.
 locals {
   script = <<-EOT
-    while sleep 1; do
+    while sleep 5; do
       if (: <>"/dev/tcp/$NODE/7000"); then outcome=answered; else outcome=refused; fi
       echo "$NOMAD_GROUP_NAME $outcome" >"$NOMAD_ALLOC_DIR/outcome"
     done
@@ -11,6 +14,11 @@ locals {
 
 job "calls" {
   datacenters = ["dc1"]
+
+  reschedule {
+    attempts  = 0
+    unlimited = false
+  }
 
   group "db" {
     network {
@@ -26,6 +34,8 @@ job "calls" {
         command = "perl"
         args    = ["-MIO::Socket::INET", "-e", "$s = IO::Socket::INET->new(Listen => 99, LocalPort => 7000); while ($c = $s->accept) { 1 while <$c> }"]
       }
+      logs { disabled = true }
+      restart { attempts = 0 }
       resources {
         cpu    = 50
         memory = 64
@@ -43,6 +53,8 @@ job "calls" {
         command      = "bash"
         args         = ["-c", local.script]
       }
+      logs { disabled = true }
+      restart { attempts = 0 }
       resources {
         cpu    = 50
         memory = 64
@@ -61,6 +73,8 @@ job "calls" {
           command = "bash"
           args    = ["-c", local.script]
         }
+        logs { disabled = true }
+        restart { attempts = 0 }
         resources {
           cpu    = 50
           memory = 64

@@ -12,3 +12,8 @@ client {
     "/lib/x86_64-linux-gnu/libtinfo.so.6.5" = "/lib/x86_64-linux-gnu/libtinfo.so.6"
   }
 }
+
+# By default Nomad measures each task every second, which takes a fifth of an emulated processor.
+telemetry {
+  collection_interval = "1m"
+}
