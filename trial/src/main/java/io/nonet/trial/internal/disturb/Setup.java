@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param service the service that disturbances aim at; empty for all
  * @param addresses by which the check reaches the services
- * @param disturbed the names of the nodes that the current disturbance aims at; safe for use by several threads
+ * @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit; safe for use by several threads
  * @param dependencies who calls whom; empty until a disturbance has needed that
  */
 public record Setup(
@@ -38,7 +37,7 @@ public record Setup(
         Optional<String> service,
         Optional<JobCheck> check,
         Map<String, InetSocketAddress> addresses,
-        Set<String> disturbed,
+        Map<String, Long> disturbed,
         List<Dependency> dependencies) {
     /** The requests of each probe since this moment of the timeline. */
     public List<Requests> requestsSince(long nanos) {

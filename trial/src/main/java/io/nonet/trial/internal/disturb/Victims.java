@@ -201,9 +201,9 @@ public final class Victims {
                 && jobs.groups().stream().anyMatch(Group::usesVault);
     }
 
-    /** From now on, trouble with this node is the disturbance's doing. Returns the node. */
+    /** From now on, trouble with this node is the disturbance's doing. Call it before each hit. Returns the node. */
     NodeSpec disturbs(NodeSpec node) {
-        setup.disturbed().add(node.name());
+        setup.disturbed().put(node.name(), cluster.timeline().nanos());
         if (node.is(Role.NOMAD_CLIENT)) {
             cluster.askServersOtherThan(node);
         }

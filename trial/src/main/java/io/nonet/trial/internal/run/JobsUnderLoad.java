@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -77,7 +76,7 @@ final class JobsUnderLoad {
         }
         List<ServiceProbe> probes = chosen;
         if (new Mesh(cluster, jobs).isUsed()) {
-            Clients clients = new Clients(cluster, jobs, node -> false);
+            Clients clients = new Clients(cluster, jobs, Map.of());
             try {
                 probes = clients.awaitMesh(chosen, waits, request.limits().requestTimeout());
             } finally {
@@ -99,8 +98,8 @@ final class JobsUnderLoad {
         if (tooShort.isPresent()) {
             return tooShort;
         }
-        Set<String> disturbed = ConcurrentHashMap.newKeySet();
-        Clients clients = new Clients(cluster, jobs, disturbed::contains);
+        Map<String, Long> disturbed = new ConcurrentHashMap<>();
+        Clients clients = new Clients(cluster, jobs, disturbed);
         try {
 
             Disks disks = new Disks(cluster, jobs, request.looksAtFiles() && !jobs.areBatchJobs());

@@ -130,7 +130,7 @@ final class Round {
         Stage stage = new Stage(setup, check, random, toUndo, help);
         try (check;
                 ClusterWatch clusterWatch = new ClusterWatch(
-                        cluster, jobs.timers, setup.disturbed()::contains, setup.clients()::control, relayFailures);
+                        cluster, jobs.timers, setup.disturbed()::containsKey, setup.clients()::control, relayFailures);
                 JobWatch watch = new JobWatch(cluster, jobs);
                 LaunchWatch launches = new LaunchWatch(jobs)) {
             disturb(stage, watch, disks);

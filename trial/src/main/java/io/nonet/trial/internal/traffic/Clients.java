@@ -99,12 +99,12 @@ public final class Clients implements AutoCloseable {
 
     private Optional<Edge> edge = Optional.empty();
 
-    /** @param isDisturbed whether a disturbance aims at the node of this name */
-    public Clients(Cluster cluster, TrialJobs jobs, Predicate<String> isDisturbed) {
+    /** @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit */
+    public Clients(Cluster cluster, TrialJobs jobs, Map<String, Long> disturbed) {
         this.cluster = cluster;
         this.jobs = jobs;
         this.mesh = new Mesh(cluster, jobs);
-        this.targets = new Targets(cluster, jobs, isDisturbed, closers::push);
+        this.targets = new Targets(cluster, jobs, disturbed, closers::push);
         this.relay = new Story(cluster.timeline())
                 .await("wait until Nonet can reach the cluster's network", Polling.SOON, () -> Relay.start(cluster));
         closers.push(relay::close);

@@ -8,9 +8,9 @@ import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.scenarios.workload.Instances;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Follows a service in Consul, and corrects two errors of Consul's servers for which a job is not to blame. */
@@ -20,8 +20,8 @@ final class ConsulDiscovery implements Discovery {
 
     private final Instances instances;
 
-    ConsulDiscovery(Cluster cluster, String service, Predicate<String> isDisturbed) {
-        this.instances = Instances.follow(cluster.consul(), service, health(cluster, isDisturbed), cluster.timeline());
+    ConsulDiscovery(Cluster cluster, String service, Map<String, Long> disturbed) {
+        this.instances = Instances.follow(cluster.consul(), service, health(cluster, disturbed), cluster.timeline());
     }
 
     /**
@@ -31,24 +31,27 @@ final class ConsulDiscovery implements Discovery {
      *   <li>On a busy host Consul may report a working node as failed. So a node's own check counts only if it is disturbed.
      *   <li>An agent whose node has just returned may fail to tell the servers that an instance is gone, and tries again only after 15 to
      *       30 s ({@code retryFailIntv} in {@code agent/ae/ae.go} of Consul 1.14.3). Until then they have the checks of before the loss. So there
-     *       the instance must pass at its agent, too.
+     *       the instance must pass at its agent, too. That ends with the next hit: a silent agent would tell of a crash sooner than a real
+     *       caller learns of it.
      * </ul>
+     *
+     * @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit
      */
-    static Predicate<ServiceInstance> health(Cluster cluster, Predicate<String> isDisturbed) {
-        Set<String> wereAway = new HashSet<>();
+    static Predicate<ServiceInstance> health(Cluster cluster, Map<String, Long> disturbed) {
+        Map<String, Long> awayAfterHit = new HashMap<>();
         return instance -> {
             String node = instance.node().name();
-            if (!isDisturbed.test(node)) {
-                wereAway.remove(node);
+            Long hit = disturbed.get(node);
+            if (hit == null) {
                 return instance.checks().stream()
                         .allMatch(
                                 check -> check.isPassing() || check.serviceId().isEmpty());
             }
             if (instance.checks().stream()
                     .anyMatch(check -> !check.isPassing() && check.serviceId().isEmpty())) {
-                wereAway.add(node);
+                awayAfterHit.put(node, hit);
             }
-            return instance.isPassing() && (!wereAway.contains(node) || passesAtItsAgent(cluster, instance));
+            return instance.isPassing() && (!hit.equals(awayAfterHit.get(node)) || passesAtItsAgent(cluster, instance));
         };
     }
 

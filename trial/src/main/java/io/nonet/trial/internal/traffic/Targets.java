@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,7 +25,7 @@ import java.util.stream.IntStream;
 final class Targets {
     private final Cluster cluster;
     private final TrialJobs jobs;
-    private final Predicate<String> isDisturbed;
+    private final Map<String, Long> disturbed;
     private final Consumer<Runnable> closers;
     private final Set<String> nodeAddresses;
     /** The services that have other addresses. */
@@ -39,13 +38,13 @@ final class Targets {
     /**
      * Follows no service yet.
      *
-     * @param isDisturbed whether a disturbance aims at the node of this name
+     * @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit
      * @param closers gets what must be stopped at the end
      */
-    Targets(Cluster cluster, TrialJobs jobs, Predicate<String> isDisturbed, Consumer<Runnable> closers) {
+    Targets(Cluster cluster, TrialJobs jobs, Map<String, Long> disturbed, Consumer<Runnable> closers) {
         this.cluster = cluster;
         this.jobs = jobs;
-        this.isDisturbed = isDisturbed;
+        this.disturbed = disturbed;
         this.closers = closers;
         this.nodeAddresses = cluster.machines().stream().map(Machine::address).collect(Collectors.toSet());
     }
@@ -136,7 +135,7 @@ final class Targets {
         Discovery discovery = lookup.inNomad()
                 ? new NomadDiscovery(nomadOf(lookup.service()), name, instance -> checked.stream()
                         .anyMatch(service -> service.hasId(instance.id())))
-                : new ConsulDiscovery(cluster, name, isDisturbed);
+                : new ConsulDiscovery(cluster, name, disturbed);
         closers.accept(discovery::close);
         return discovery;
     }

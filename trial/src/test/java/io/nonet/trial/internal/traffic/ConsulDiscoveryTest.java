@@ -11,6 +11,7 @@ import io.nonet.client.consul.ServiceInstance;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.scenarios.workload.Polling;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -29,7 +30,7 @@ class ConsulDiscoveryTest {
     @Test
     void aNodeThatIsNotDisturbedCountsAsAlive() {
         try (TestingCluster agents = new TestingCluster(folder)) {
-            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), node -> false);
+            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), Map.of());
 
             assertThat(health).accepts(instance(CRITICAL, PASSING)).rejects(instance(PASSING, CRITICAL));
         }
@@ -38,7 +39,7 @@ class ConsulDiscoveryTest {
     @Test
     void anInstanceOnANodeThatHasReturnedCountsOnlyWhileItPassesAtItsAgent() {
         try (TestingCluster agents = new TestingCluster(folder)) {
-            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), node -> true);
+            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), Map.of("nomad-client-0", 1L));
             assertThat(health).accepts(instance(PASSING, PASSING)).rejects(instance(CRITICAL, PASSING));
 
             agents.answers(CHECKS, CHECK.formatted("passing"));
@@ -51,6 +52,22 @@ class ConsulDiscoveryTest {
             agents.answers(CHECKS, "{}");
             agents.answers(SERVICES, "{}");
             assertThat(health).rejects(instance(PASSING, PASSING));
+        }
+    }
+
+    @Test
+    void onlyTheServersTellOfTheNextLossOfANode() {
+        try (TestingCluster agents = new TestingCluster(folder)) {
+            Map<String, Long> disturbed = new HashMap<>(Map.of("nomad-client-0", 1L));
+            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), disturbed);
+            agents.answers(CHECKS, "{}");
+            agents.answers(SERVICES, "{}");
+            assertThat(health).rejects(instance(CRITICAL, PASSING)).rejects(instance(PASSING, PASSING));
+
+            disturbed.put("nomad-client-0", 2L);
+
+            assertThat(health).accepts(instance(PASSING, PASSING));
+            assertThat(health).rejects(instance(CRITICAL, PASSING)).rejects(instance(PASSING, PASSING));
         }
     }
 
