@@ -60,7 +60,8 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
                 .acl(inFile.acl() || annotation.acl())
                 .plainApi(inFile.plainApi() || annotation.plainApi())
                 .connect(inFile.connect() || annotation.connect())
-                .vault(inFile.vault() || annotation.vault());
+                .vault(inFile.vault() || annotation.vault())
+                .offline(inFile.offline() || annotation.offline());
         Topology topology =
                 (annotation.layout().isEmpty() ? builder : builder.layout(Layout.of(annotation.layout()))).build();
         topology = annotation.consul().isEmpty() ? topology : topology.withVersion(Agent.CONSUL, annotation.consul());

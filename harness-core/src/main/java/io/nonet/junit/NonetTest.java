@@ -55,6 +55,12 @@ public @interface NonetTest {
     /** Whether the cluster has Vault, even if the topology does not say so. */
     boolean vault() default false;
 
+    /**
+     * Whether nothing leaves the cluster's network, even if the topology does not say so. A running cluster that is not offline is refused,
+     * and so are droplets.
+     */
+    boolean offline() default false;
+
     /** The version of Consul, such as {@code 1.15.4}; empty for the topology's. */
     String consul() default "";
 

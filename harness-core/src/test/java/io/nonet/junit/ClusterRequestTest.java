@@ -91,6 +91,18 @@ class ClusterRequestTest {
     }
 
     @Test
+    void anOfflineTestRefusesARunningClusterThatIsNot() {
+        @NonetTest(offline = true)
+        class Offline {}
+        ClusterRequest request = ClusterRequest.of(Offline.class, Offline.class.getAnnotation(NonetTest.class));
+
+        assertThat(request.topology()).isEqualTo(USUAL.toBuilder().offline(true).build());
+        assertThatThrownBy(() -> request.requireFit("this test", USUAL))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("it is not offline");
+    }
+
+    @Test
     void hasNineNodesWithoutAFile() {
         assertThat(ClusterRequest.topology(ClusterRequestTest.class, "", "")).isEqualTo(Topology.nineNodes());
     }
