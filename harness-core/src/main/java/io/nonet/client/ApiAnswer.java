@@ -57,6 +57,16 @@ public final class ApiAnswer {
         return new String(body, StandardCharsets.UTF_8);
     }
 
+    /** The body; a new array at each call. */
+    public byte[] bytes() {
+        return body.clone();
+    }
+
+    /** The body as a tree. Throws {@link UnexpectedAnswerException} if it is not JSON. */
+    public JsonNode json() {
+        return as(JsonNode.class);
+    }
+
     /**
      * The body, parsed as one value of this type. Throws {@link UnexpectedAnswerException} if it is something else or null, or lacks
      * {@linkplain UnexpectedAnswerException#missingFields fields}.

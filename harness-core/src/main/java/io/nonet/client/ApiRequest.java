@@ -4,6 +4,7 @@ import io.nonet.client.internal.InterruptWatch;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,9 +72,12 @@ public final class ApiRequest {
         return this;
     }
 
-    /** Sends this value as JSON. */
+    /** Sends this value as JSON. A string that holds a JSON object or array is sent as it is. */
     public ApiRequest json(Object value) {
-        body = RequestBody.create(Json.write(value), JSON);
+        byte[] text = value instanceof String given && given.matches("(?s)\\s*[\\[{].*")
+                ? given.getBytes(StandardCharsets.UTF_8)
+                : Json.write(value);
+        body = RequestBody.create(text, JSON);
         return this;
     }
 
@@ -204,6 +208,22 @@ public final class ApiRequest {
             return new LineStream(name(request), silence, call, response, respondent);
         } catch (IOException failure) {
             throw unreachable(request, call.isCanceled() ? new InterruptedIOException("timeout") : failure);
+        }
+    }
+
+    /**
+     * Opens a WebSocket, sends one message, and returns the agent's messages once it has closed the socket. Asks only the first agent,
+     * since nobody knows what a broken call has done.
+     *
+     * @throws ApiException when the agent refuses the socket, or closes it with an error
+     * @throws ApiUnreachableException when it is not closed within the call timeout, or the messages exceed 32 MiB
+     */
+    public List<String> webSocket(String message) {
+        Request request = request(bases.get(0));
+        try {
+            return new SocketExchange(name(request), message).run(http, request, limit);
+        } catch (IOException failure) {
+            throw unreachable(request, failure);
         }
     }
 

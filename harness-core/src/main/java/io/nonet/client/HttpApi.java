@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP API of one agent. {@link io.nonet.client.consul.ConsulClient} and {@link io.nonet.client.nomad.NomadClient} are built on
- * it; use it directly for endpoints that they lack.
+ * it, and their method {@code api} returns it for endpoints that they lack.
  *
  * <p>Immutable and safe to use from many threads. Copies made by the {@code with} methods share the connections.
  */
@@ -152,7 +152,13 @@ public final class HttpApi {
         return URI.create(root.scheme() + "://" + root.url().getAuthority());
     }
 
-    /** A GET call; {@code arguments} fill the path's placeholders, percent-encoded. */
+    /**
+     * A GET call, such as {@code get("/v1/job/{job}/versions?diffs=true", id)}.
+     *
+     * @param path may end with a query, as in a URL
+     * @param arguments fill the placeholders before the query, percent-encoded
+     * @throws IllegalArgumentException if the path does not begin with a slash, or has another number of placeholders
+     */
     public ApiRequest get(String path, String... arguments) {
         ApiRequest request = request("GET", path, arguments);
         return readFlag == null ? request : request.flag(readFlag);
@@ -174,7 +180,14 @@ public final class HttpApi {
         List<URI> now =
                 bases.get().stream().distinct().map(HttpApi::withoutPath).toList();
         HttpUrl.Builder url = root(now.get(0)).newBuilder();
-        append(url, path, arguments);
+        if (!path.startsWith("/")) {
+            throw new IllegalArgumentException("Expected a path such as /v1/status/leader, found " + path);
+        }
+        String[] pathAndQuery = path.split("\\?", 2);
+        append(url, pathAndQuery[0], arguments);
+        if (pathAndQuery.length > 1) {
+            url.encodedQuery(pathAndQuery[1]);
+        }
         ApiRequest request = new ApiRequest(http, now, callTimeout, method, url, respondent, headers);
         query.forEach(request::query);
         return request;
@@ -193,6 +206,9 @@ public final class HttpApi {
             if (!part.startsWith("{")) {
                 url.addPathSegment(part);
                 continue;
+            }
+            if (next == arguments.length) {
+                throw new IllegalArgumentException(template + " has no argument for " + part);
             }
             boolean severalSegments = part.startsWith("{+");
             String name = part.substring(severalSegments ? 2 : 1, part.length() - 1);

@@ -1,5 +1,8 @@
 package io.nonet.client.consul;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
 import java.util.Map;
@@ -30,6 +33,18 @@ public final class AgentServices {
     public void deregister(String serviceId) {
         api.put("/v1/agent/service/deregister/{service}", serviceId).send();
     }
+
+    /** Registers a check of the agent's node; replaces the one with the same id. */
+    public void registerCheck(ServiceCheck check) {
+        api.put("/v1/agent/check/register")
+                .json(new NodeCheck(check.checkId(), check.checkId(), check))
+                .send();
+    }
+
+    private record NodeCheck(
+            @JsonProperty("ID") String id,
+            String name,
+            @JsonUnwrapped @JsonIgnoreProperties("CheckID") ServiceCheck check) {}
 
     /**
      * Deregisters a check. For the check of a maintenance mode, this ends that mode.

@@ -82,6 +82,11 @@ public final class ConsulClient {
         return api.base();
     }
 
+    /** Any endpoint, with this client's agents, certificate and token: {@code api().get("/v1/coordinate/nodes").send().json()}. */
+    public HttpApi api() {
+        return api;
+    }
+
     public ConsulStatus status() {
         return new ConsulStatus(api);
     }

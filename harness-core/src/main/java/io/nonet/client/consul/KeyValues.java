@@ -118,6 +118,11 @@ public final class KeyValues {
         api.delete(PATH, checked(prefix)).flag("recurse").send();
     }
 
+    /** Begins operations that take effect all together, or not at all: {@code transaction().put("a", "1").delete("b").commit()}. */
+    public Transaction transaction() {
+        return new Transaction(api, List.of());
+    }
+
     private static ApiRequest readRequest(HttpApi api, String key) {
         // An empty value is null, but never left out.
         return api.get(PATH, checked(key)).accepting(404).needing("Value");

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A health check to register with a service.
+ * A health check to register with a service or a node.
  *
  * @param checkId unique on the agent
  * @param ttl for a TTL check: how long a reported result counts

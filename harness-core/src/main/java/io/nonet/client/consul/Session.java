@@ -1,5 +1,6 @@
 package io.nonet.client.consul;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.nonet.client.internal.MayBeAbsent;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockDelay how long a key cannot be locked again after the session ended without releasing it
  * @param ttl how long it lives without renewal; null for no limit
  * @param nodeChecks the checks of its node that end the session when they fail
+ * @param serviceChecks the same for the checks of services
  */
 public record Session(
         String id,
@@ -20,9 +22,26 @@ public record Session(
         @MayBeAbsent @Nullable Duration ttl,
         @MayBeAbsent String behavior,
         @MayBeAbsent List<String> nodeChecks,
-        long createIndex) {
+        long createIndex,
+
+        @MayBeAbsent @JsonDeserialize(contentConverter = ServiceCheckIds.Reader.class)
+        List<String> serviceChecks) {
 
     public Session {
         nodeChecks = List.copyOf(nodeChecks);
+        serviceChecks = List.copyOf(serviceChecks);
+    }
+
+    /** One without checks of services. */
+    public Session(
+            String id,
+            String name,
+            String node,
+            Duration lockDelay,
+            @Nullable Duration ttl,
+            String behavior,
+            List<String> nodeChecks,
+            long createIndex) {
+        this(id, name, node, lockDelay, ttl, behavior, nodeChecks, createIndex, List.of());
     }
 }

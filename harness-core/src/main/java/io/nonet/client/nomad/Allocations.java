@@ -1,6 +1,8 @@
 package io.nonet.client.nomad;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.ApiRequest;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Json;
 import java.util.HashMap;
@@ -83,14 +85,47 @@ public final class Allocations {
 
     /** The log of a task so far, as far as Nomad still keeps it. */
     public String logs(String id, String task, Output output) {
-        return api.get("/v1/client/fs/logs/{allocation}", id)
-                .query("task", task)
-                .query("type", output.name().toLowerCase(Locale.ROOT))
-                .query("plain", "true")
-                .query("origin", "start")
+        return log(id, task, output).query("origin", "start").send().text();
+    }
+
+    /** At most this many bytes from the end of that log. */
+    public String logTail(String id, String task, Output output, int bytes) {
+        return log(id, task, output)
+                .query("origin", "end")
+                .query("offset", Integer.toString(bytes))
                 .send()
                 .text();
     }
+
+    private ApiRequest log(String id, String task, Output output) {
+        return api.get("/v1/client/fs/logs/{allocation}", id)
+                .query("task", task)
+                .query("type", output.name().toLowerCase(Locale.ROOT))
+                .query("plain", "true");
+    }
+
+    /**
+     * The content of a file.
+     *
+     * @param path within the allocation's folder, such as {@code alloc/data/x} or {@code TASK/local/x}
+     * @throws io.nonet.client.ApiException if there is no such file, or it is in a task's {@code secrets}
+     */
+    public byte[] file(String id, String path) {
+        return api.get("/v1/client/fs/cat/{allocation}", id)
+                .query("path", path)
+                .send()
+                .bytes();
+    }
+
+    /** The names in a folder of an allocation, in order; those of folders end with a slash. */
+    public List<String> files(String id, String folder) {
+        return api.get("/v1/client/fs/ls/{allocation}", id).query("path", folder).send().listOf(Entry.class).stream()
+                .map(entry -> entry.name() + (entry.isFolder() ? "/" : ""))
+                .sorted()
+                .toList();
+    }
+
+    private record Entry(String name, @JsonProperty("IsDir") boolean isFolder) {}
 
     public enum Output {
         STDOUT,

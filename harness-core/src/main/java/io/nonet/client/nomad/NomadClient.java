@@ -87,6 +87,11 @@ public final class NomadClient {
         return api.base();
     }
 
+    /** Any endpoint, with this client's agents, certificate, token and namespace: {@code api().get("/v1/metrics").send().json()}. */
+    public HttpApi api() {
+        return api;
+    }
+
     public NomadStatus status() {
         return new NomadStatus(api);
     }

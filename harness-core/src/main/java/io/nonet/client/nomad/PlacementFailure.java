@@ -1,7 +1,10 @@
 package io.nonet.client.nomad;
 
 import io.nonet.client.internal.MayBeAbsent;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Why the scheduler could not place an allocation.
@@ -23,5 +26,21 @@ public record PlacementFailure(
     public PlacementFailure {
         constraintFiltered = Map.copyOf(constraintFiltered);
         dimensionExhausted = Map.copyOf(dimensionExhausted);
+    }
+
+    /** At least one reason, with Nomad's names of constraints and resources. */
+    public List<String> reasons() {
+        List<String> reasons = new ArrayList<>();
+        new TreeMap<>(constraintFiltered)
+                .forEach((constraint, nodes) -> reasons.add(nodes + " client(s) filtered by constraint " + constraint));
+        new TreeMap<>(dimensionExhausted)
+                .forEach((resource, nodes) -> reasons.add(nodes + " client(s) with too little free " + resource));
+        if (reasons.isEmpty()) {
+            reasons.add(
+                    nodesEvaluated == 0
+                            ? "no ready client in its datacenters"
+                            : "none of " + nodesEvaluated + " clients is suitable");
+        }
+        return List.copyOf(reasons);
     }
 }

@@ -52,6 +52,11 @@ public final class VaultClient {
         return api.base();
     }
 
+    /** Any endpoint, with this client's certificate and token: {@code api().get("/v1/sys/seal-status").send().json()}. */
+    public HttpApi api() {
+        return api;
+    }
+
     /** What a server that answers can do. */
     public enum State {
         UNINITIALIZED,

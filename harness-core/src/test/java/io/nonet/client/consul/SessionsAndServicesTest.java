@@ -46,6 +46,30 @@ class SessionsAndServicesTest {
     }
 
     @Test
+    void aSessionHasItsChecks() {
+        AGENT.answers("{\"ID\":\"ec17\"}").answers(SESSION.replace("null", "[{\"ID\":\"web\",\"Namespace\":\"\"}]"));
+
+        CONSUL.sessions()
+                .create(SessionSpec.named("lock")
+                        .withNodeChecks()
+                        .withServiceChecks("web")
+                        .deletingKeys());
+
+        assertThat(AGENT.askedWithBody()).contains("\"NodeChecks\":[]", "\"ServiceChecks\":[{\"ID\":\"web\"}]");
+        assertThat(CONSUL.sessions().info("ec17").orElseThrow().serviceChecks()).containsExactly("web");
+    }
+
+    @Test
+    void registersACheckOfTheNode() {
+        AGENT.answers("");
+
+        CONSUL.services().registerCheck(ServiceCheck.ttl("t", Duration.ofSeconds(1)));
+
+        assertThat(AGENT.askedJson())
+                .isEqualTo(Json.object().put("ID", "t").put("Name", "t").put("TTL", "1000ms"));
+    }
+
+    @Test
     void readsASession() {
         AGENT.answers(SESSION).answers("[]").answers(SESSION);
         Session session = new Session(

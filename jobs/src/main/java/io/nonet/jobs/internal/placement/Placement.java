@@ -19,17 +19,10 @@ public final class Placement {
 
     /** Names constraints and resources as Nomad does. */
     public static String error(JobSpec spec, PlacementFailure failure) {
-        List<String> parts = new ArrayList<>();
-        failure.constraintFiltered()
-                .forEach((constraint, nodes) -> parts.add(nodes + " client(s) filtered by constraint " + constraint));
-        failure.dimensionExhausted()
-                .forEach((resource, nodes) -> parts.add(nodes + " client(s) with too little free " + resource));
-        if (!parts.isEmpty()) {
-            return String.join("; ", parts);
-        }
-        return failure.nodesEvaluated() == 0
-                ? "no ready client in its datacenters " + spec.json().path("Datacenters")
-                : "none of " + failure.nodesEvaluated() + " clients is suitable";
+        return String.join("; ", failure.reasons())
+                + (failure.nodesEvaluated() == 0 && failure.constraintFiltered().isEmpty()
+                        ? " " + spec.json().path("Datacenters")
+                        : "");
     }
 
     /** Why a plan has failed, with the line of each group or of its static port. */

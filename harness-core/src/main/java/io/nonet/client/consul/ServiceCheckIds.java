@@ -1,0 +1,24 @@
+package io.nonet.client.consul;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.util.StdConverter;
+import io.nonet.client.Json;
+
+/** Consul has an object for each of a session's service checks, where it has only the id for a node's. */
+final class ServiceCheckIds {
+    private ServiceCheckIds() {}
+
+    static final class Writer extends StdConverter<String, JsonNode> {
+        @Override
+        public JsonNode convert(String id) {
+            return Json.object().put("ID", id);
+        }
+    }
+
+    static final class Reader extends StdConverter<JsonNode, String> {
+        @Override
+        public String convert(JsonNode check) {
+            return check.path("ID").asText();
+        }
+    }
+}
