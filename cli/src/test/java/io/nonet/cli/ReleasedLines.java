@@ -34,11 +34,16 @@ final class ReleasedLines {
         return lines;
     }
 
-    /** Fails if a program that uses the features in a file could break with the present ones. */
-    static void requireKept(String file, Collection<String> now) throws IOException {
+    /** Writes the file as a release of the present code would have it. */
+    static void write(String file, Collection<String> now) throws IOException {
         Path written = Path.of("target/released").resolve(file);
         Files.createDirectories(written.getParent());
-        Files.write(written, new TreeSet<>(now));
+        Files.write(written, now);
+    }
+
+    /** Fails if a program that uses the features in a file could break with the present ones. */
+    static void requireKept(String file, Collection<String> now) throws IOException {
+        write(file, new TreeSet<>(now));
         assertThat(broken(limitsByOffer(read(file)), limitsByOffer(now)))
                 .as(
                         "changes since the last release (%s) that break programs. Keep what is gone: deprecate it, and let it"

@@ -44,6 +44,22 @@ public record JobReport(
         notChecked = List.copyOf(notChecked);
     }
 
+    /** @deprecated use the constructor with all components; this one has {@link Diagnosis#NONE} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public JobReport(
+            String name,
+            List<String> files,
+            String result,
+            List<String> steps,
+            List<JobFinding> findings,
+            Optional<String> whyNotTried,
+            List<String> notChecked,
+            Optional<String> run,
+            Duration took) {
+        this(name, files, result, steps, findings, Diagnosis.NONE, whyNotTried, notChecked, run, took);
+    }
+
     /** The worst first. */
     public enum Status {
         FAILED,
