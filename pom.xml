@@ -86,8 +86,6 @@
         <bouncycastle.version>1.87</bouncycastle.version>
         <commons-codec.version>1.19.0</commons-codec.version>
         <docker-java.version>3.7.1</docker-java.version>
-        <!-- The user's Testcontainers chooses docker-java's API, and a core does not load with an older API. This is that of 1.19. -->
-        <docker-java-core.version>3.3.6</docker-java-core.version>
         <edn-java.version>0.7.1</edn-java.version>
         <error-prone.version>2.42.0</error-prone.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -251,18 +249,6 @@
             </dependency>
             <dependency>
                 <groupId>com.github.docker-java</groupId>
-                <artifactId>docker-java-core</artifactId>
-                <version>${docker-java-core.version}</version>
-                <!-- The user's Testcontainers chooses it. -->
-                <exclusions>
-                    <exclusion>
-                        <groupId>org.apache.commons</groupId>
-                        <artifactId>commons-compress</artifactId>
-                    </exclusion>
-                </exclusions>
-            </dependency>
-            <dependency>
-                <groupId>com.github.docker-java</groupId>
                 <artifactId>docker-java-transport</artifactId>
                 <version>${docker-java.version}</version>
             </dependency>
@@ -295,8 +281,7 @@
                 <artifactId>commons-codec</artifactId>
                 <version>${commons-codec.version}</version>
             </dependency>
-            <!-- These only select one version each, because docker-java, Selenium, commons-compress, AssertJ and Kotlin ask
-                 for different ones. -->
+            <!-- These only select one version each, because Selenium, commons-compress, AssertJ and Kotlin ask for different ones. -->
             <dependency>
                 <groupId>commons-io</groupId>
                 <artifactId>commons-io</artifactId>

@@ -35,10 +35,11 @@ class LinkageTest {
     void allThatTheseLibrariesUseOfEachOtherExists() {
         List<JavaAccess<?>> uses = new ClassFileImporter()
                 .importPackages("org.testcontainers.containers", "org.testcontainers.images", "org.testcontainers.utility",
-                        "org.apache.commons.compress.archivers.tar", "com.github.dockerjava.core", "com.fasterxml.jackson.datatype")
+                        "org.apache.commons.compress.archivers.tar", "org.testcontainers.shaded.com.github.dockerjava.core",
+                        "com.fasterxml.jackson.datatype")
                 .stream()
                 .flatMap(type -> type.getAccessesFromSelf().stream())
-                .filter(use -> use.getTargetOwner().getName().matches("(org.apache.commons|com.github.dockerjava|com.google.common|com.fasterxml).*"))
+                .filter(use -> use.getTargetOwner().getName().matches("(org.apache.commons|com.github.dockerjava|com.fasterxml).*"))
                 .toList();
 
         assertThat(uses).hasSizeGreaterThan(1000);

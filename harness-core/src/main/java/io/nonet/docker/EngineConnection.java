@@ -5,9 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.core.DefaultDockerClientConfig;
-import com.github.dockerjava.core.DockerClientImpl;
-import com.github.dockerjava.core.LocalDirectorySSLConfig;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.SSLConfig;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
@@ -36,6 +33,9 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.TransportConfig;
+import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
+import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
+import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 
 /**
  * Finds the container engine and connects to it: the one that the {@code docker} command uses (DOCKER_HOST or a context), else the one in
@@ -286,6 +286,9 @@ public final class EngineConnection {
     /**
      * A client that does not ask for an API version, so that each engine uses its own: Docker 20.10 supports none above 1.41, and
      * Docker 29 refuses those below 1.44.
+     *
+     * <p>It is Testcontainers' copy of docker-java-core. The user's Testcontainers chooses the version of docker-java's API, and only that
+     * copy always fits it. The projects in {@code examples/class-paths} check that the oldest and the newest version have it.
      */
     static DockerClient client(URI host, @Nullable SSLConfig tls) {
         var config = DefaultDockerClientConfig.createDefaultConfigBuilder()
