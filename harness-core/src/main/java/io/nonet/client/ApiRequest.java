@@ -220,10 +220,14 @@ public final class ApiRequest {
      */
     public List<String> webSocket(String message) {
         Request request = request(bases.get(0));
+        // The query may be a command with a password.
+        Request shown = request.newBuilder()
+                .url(request.url().newBuilder().query(null).build())
+                .build();
         try {
-            return new SocketExchange(name(request), message).run(http, request, limit);
+            return new SocketExchange(name(shown), message).run(http, request, limit);
         } catch (IOException failure) {
-            throw unreachable(request, failure);
+            throw unreachable(shown, failure);
         }
     }
 

@@ -29,7 +29,7 @@ public final class Transaction {
         return and(operation("get", key));
     }
 
-    /** Reads the entries with this key prefix, of which there may be none. */
+    /** Reads the entries with this key prefix, of which there may be none. Consul refuses an empty prefix. */
     public Transaction list(String prefix) {
         return and(operation("get-tree", prefix));
     }

@@ -1,10 +1,15 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiRequest;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -111,10 +116,23 @@ public final class Allocations {
      * @throws io.nonet.client.ApiException if there is no such file, or it is in a task's {@code secrets}
      */
     public byte[] file(String id, String path) {
-        return api.get("/v1/client/fs/cat/{allocation}", id)
+        // Not fs/cat, which answers with status 200 and its error in place of the content.
+        byte[] frames = api.get("/v1/client/fs/stream/{allocation}", id)
                 .query("path", path)
+                .query("follow", "false")
                 .send()
                 .bytes();
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        try (JsonParser parser = new JsonFactory().createParser(frames)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.VALUE_STRING && "Data".equals(parser.currentName())) {
+                    content.writeBytes(parser.getBinaryValue());
+                }
+            }
+        } catch (IOException quotesTheContent) {
+            throw new IllegalStateException("Nomad's answer with " + path + " of allocation " + id + " is broken off");
+        }
+        return content.toByteArray();
     }
 
     /** The names in a folder of an allocation, in order; those of folders end with a slash. */

@@ -3,7 +3,8 @@ package io.nonet.scenarios.assertions;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
-import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.TaskProcesses;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.Polling;
@@ -13,30 +14,36 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Assertions on the allocations of a job. */
+/**
+ * Assertions on the allocations of a job as it was last submitted or scaled. Those of earlier versions satisfy none, and each fails after a
+ * rollback that the test has not {@linkplain RunningJob#awaitRollback awaited}.
+ */
 public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, RunningJob> {
     RunningJobAssert(RunningJob actual) {
         super(actual, RunningJobAssert.class);
     }
 
     /**
-     * The job runs exactly this many allocations, and each of them passes all checks of the job's services in Consul. Allocations that Nomad
-     * has told to stop do not count, though they may still be finishing their work. Nor do those on a machine that a {@code
-     * MachineFault} has powered off. Of other failures Nomad and Consul learn only after some seconds.
+     * The job runs exactly this many allocations, and each of them passes all checks of the job's services. Allocations that Nomad has told
+     * to stop do not count, though they may still be finishing their work. Nor do those on a machine that a {@code MachineFault} has
+     * powered off, or on a client that Nomad has lost; for those see {@link #withoutOverlap}. Of other failures Nomad and Consul learn only
+     * after some seconds.
      *
      * <p>It never waits for an allocation to get healthy. But it watches one that has not yet {@linkplain RunningJob#awaitHealthy stayed up}
      * for the rest of that time, and fails if it does not.
      */
     public RunningJobAssert hasHealthyAllocations(int count) {
-        isNotNull();
-        Uptime uptime = Uptime.forAssertion(actual.model(), actual.cluster().timeline());
-        AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(count, uptime));
+        JobVersion version = version();
+        Uptime uptime = Uptime.forAssertion(version.model(), actual.cluster().timeline());
+        AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(version, count, uptime));
         if (requireNonNull(unproven.get()).isEmpty()) {
             return this;
         }
@@ -47,7 +54,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     .pollInterval(Duration.ofMillis(200))
                     .pollInSameThread()
                     .until(() -> {
-                        unproven.set(requireHealthyNow(count, uptime));
+                        unproven.set(requireHealthyNow(version(), count, uptime));
                         return requireNonNull(unproven.get()).isEmpty();
                     });
         } catch (ConditionTimeoutException e) {
@@ -58,9 +65,31 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         return this;
     }
 
+    private JobVersion version() {
+        isNotNull();
+        JobVersion version = JobVersion.current(actual.cluster(), actual.spec());
+        version.rollback()
+                .ifPresent(reason -> failWithMessage(
+                        "Expected job %s as it was last submitted, but %s%nIf the test expects that, call awaitRollback() first.",
+                        actual.id(), reason));
+        return version;
+    }
+
+    private List<AllocationHealth> health(JobVersion version) {
+        return new RunningJob(actual.cluster(), version.spec(), version.model())
+                .health().stream()
+                        .map(one -> new AllocationHealth(
+                                one.allocation(),
+                                Stream.concat(
+                                                version.otherVersion(one.allocation()).stream(),
+                                                one.shortcomings().stream())
+                                        .toList()))
+                        .toList();
+    }
+
     /** Returns what the allocations have yet to prove. */
-    private Optional<String> requireHealthyNow(int count, Uptime uptime) {
-        List<AllocationHealth> all = actual.health();
+    private Optional<String> requireHealthyNow(JobVersion version, int count, Uptime uptime) {
+        List<AllocationHealth> all = health(version);
         long healthy = all.stream().filter(AllocationHealth::isHealthy).count();
         if (healthy != count) {
             failWithMessage(
@@ -82,55 +111,50 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     /**
      * A batch job is done: exactly this many allocations have completed, each once. The allocations of a {@code sysbatch} job all have the
      * same name, so they are told apart by their clients. An allocation that Nomad stopped before its end, as in a drain, does not
-     * count, although its status is {@code complete}.
+     * count, although its status is {@code complete}. It fails while another copy of one that has completed may still run.
      */
     public RunningJobAssert hasCompletedAllocations(int count) {
-        isNotNull();
+        JobVersion version = version();
         List<Allocation> all = actual.allocations();
         Map<String, Long> completed = all.stream()
-                .filter(allocation -> allocation.clientStatus().equals("complete") && !wasCutShort(allocation))
-                .collect(Collectors.groupingBy(
-                        allocation -> actual.spec().type().startsWith("sys")
-                                ? allocation.name() + " on " + allocation.nodeName()
-                                : allocation.name(),
-                        Collectors.counting()));
+                .filter(version::hasCompleted)
+                .collect(Collectors.groupingBy(version::instanceOf, TreeMap::new, Collectors.counting()));
         if (completed.size() != count || completed.values().stream().anyMatch(times -> times != 1)) {
             failWithMessage(
                     "Expected job %s to have completed %d allocations, each once, but it completed %s:%n%s",
-                    actual.id(), count, completed, listed(actual.health(), AllocationHealth::toString));
+                    actual.id(), count, completed, listed(health(version), AllocationHealth::toString));
+        }
+        List<Allocation> again = all.stream()
+                .filter(one -> version.has(one) && completed.containsKey(version.instanceOf(one)) && mayRun(one))
+                .toList();
+        if (!again.isEmpty()) {
+            failWithMessage(
+                    "Expected job %s to have completed %d allocations, each once, but a copy still runs:%n%s",
+                    actual.id(), count, listed(again, RunningJobAssert::describe));
         }
         return this;
     }
 
-    private static boolean wasCutShort(Allocation allocation) {
-        return !allocation.desiredStatus().equals("run")
-                && allocation.taskStates().values().stream().anyMatch(RunningJobAssert::wasKilledAtWork);
-    }
-
-    /** Nomad also kills sidecars once the work is done, and tasks that have ended already. */
-    private static boolean wasKilledAtWork(TaskState task) {
-        List<String> events = task.events().stream().map(TaskState.Event::type).toList();
-        int killing = events.indexOf("Killing");
-        if (killing < 0 || events.contains("Main Tasks Dead") || events.contains("Leader Task Dead")) {
-            return false;
-        }
-        int ended = events.subList(0, killing).lastIndexOf("Terminated");
-        return ended < 0 || events.subList(ended, killing).contains("Restarting");
-    }
-
     /**
-     * No two allocations of the same name run at once, so a replaced allocation has neither kept running nor come back. Allocations that Nomad
-     * has told to stop do not count. Fails if the job has no allocations at all, not even ended ones, since that would prove nothing.
+     * No two allocations of the same name run at once, of whatever version, so a replaced allocation has neither kept running nor come back.
+     * One that is {@code unknown} or {@code lost} counts as running, unless its machine is off or has no process of it. Canaries do not
+     * count, nor do allocations that a client is stopping. Fails if the job's version has no allocations, not even ended ones, since that
+     * would prove nothing.
      */
     public RunningJobAssert withoutOverlap() {
-        isNotNull();
-        boolean onEachNode = actual.spec().type().startsWith("sys");
+        JobVersion version = version();
         List<Allocation> all = actual.allocations();
-        if (all.isEmpty()) {
-            failWithMessage(
-                    "Expected job %s to run one allocation of each name, but it has no allocations", actual.id());
+        if (all.stream().noneMatch(version::has)) {
+            awaitScheduler(version);
+            all = actual.allocations();
         }
-        List<Allocation> overlapping = overlapping(all, onEachNode);
+        if (all.stream().noneMatch(version::has)) {
+            failWithMessage(
+                    "Expected job %s to run one allocation of each name, but it has no allocations%s",
+                    actual.id(), all.isEmpty() ? "" : " of the version that was last submitted");
+        }
+        List<Allocation> overlapping = overlapping(
+                all.stream().filter(this::mayRun).toList(), version.model().isEverywhere());
         if (!overlapping.isEmpty()) {
             failWithMessage(
                     "Expected job %s to run one allocation of each name, but it runs:%n%s",
@@ -139,17 +163,28 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         return this;
     }
 
+    /** So that the result does not depend on how soon after a submission it is asked for. */
+    private static void awaitScheduler(JobVersion version) {
+        Polling.await("the evaluation of job " + version.spec().id(), Polling.SOON)
+                .until(() -> version.history().evaluations().stream()
+                        .noneMatch(one -> one.status().equals("pending") && one.createIndex() == version.index()));
+    }
+
+    private boolean mayRun(Allocation allocation) {
+        return RunningJob.isMeantToRunAndDoes(allocation) || TaskProcesses.mayRunUnseen(actual.cluster(), allocation);
+    }
+
     /**
-     * The allocations that run at the same time as another one of the same name. Allocations that Nomad has told to stop do not count, as they
-     * may still be finishing their work. Canaries do not count either, as each has the name of the allocation that it may replace.
+     * Those of some running allocations that have the name of another. Canaries do not count, as each has the name of the allocation that it
+     * may replace.
      *
      * @param onEachNode whether each node may run an allocation of the same name, as with system jobs
      */
-    static List<Allocation> overlapping(List<Allocation> allocations, boolean onEachNode) {
-        return allocations.stream()
-                .filter(allocation -> RunningJob.isMeantToRunAndDoes(allocation) && !isCanary(allocation))
+    static List<Allocation> overlapping(List<Allocation> running, boolean onEachNode) {
+        return running.stream()
+                .filter(allocation -> !isCanary(allocation))
                 .collect(Collectors.groupingBy(
-                        allocation -> onEachNode ? allocation.name() + allocation.nodeId() : allocation.name(),
+                        allocation -> onEachNode ? allocation.name() + allocation.nodeName() : allocation.name(),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values()
@@ -164,21 +199,28 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         return health != null && health.canary();
     }
 
-    private static <T> String listed(List<T> allocations, Function<T, String> description) {
-        return allocations.isEmpty()
-                ? "  (no allocations)"
-                : allocations.stream()
+    private <T> String listed(List<T> allocations, Function<T, String> description) {
+        if (allocations.isEmpty()) {
+            return actual.model().isParent()
+                    ? "  (only the job that dispatch() returns has allocations)"
+                    : "  (no allocations)";
+        }
+        return actual.cluster()
+                .timeline()
+                .redaction()
+                .apply(allocations.stream()
                         .map(each -> "  - " + description.apply(each))
-                        .collect(Collectors.joining("\n"));
+                        .collect(Collectors.joining("\n")));
     }
 
     private static String describe(Allocation allocation) {
-        return "%s %s on %s: status %s, desired status %s"
+        return "%s %s on %s: status %s, desired status %s%s"
                 .formatted(
                         allocation.name(),
                         allocation.id(),
                         allocation.nodeName(),
                         allocation.clientStatus(),
-                        allocation.desiredStatus());
+                        allocation.desiredStatus(),
+                        allocation.isRunning() ? "" : "; its machine has not stopped it");
     }
 }

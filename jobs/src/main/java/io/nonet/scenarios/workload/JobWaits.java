@@ -2,146 +2,187 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
-import io.nonet.topology.NodeSpec;
+import io.nonet.observe.Timeline;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The waits of a {@link RunningJob}. Each is a step of the run, and ends early once it is hopeless. */
+/** The waits of a {@link RunningJob}: what each is for, and its usual limit. */
 record JobWaits(RunningJob job) {
     /** Nomad's default {@code progress_deadline}. */
-    private static final Duration LONG_LIMIT = Duration.ofMinutes(10);
+    static final Duration LONG_LIMIT = Duration.ofMinutes(10);
     /** Nomad takes up to half a minute to miss a client, and as long again to reschedule. */
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
-    void deployed() {
-        Uptime uptime = Uptime.forWait(job.model(), job.cluster().timeline());
-        StartWatch watch = watch();
-        long version = job.nomad().jobs().read(job.id()).orElseThrow().version();
-        Predicate<Allocation> isOfThisVersion =
-                allocation -> Long.valueOf(version).equals(allocation.jobVersion());
-        await(
+    Duration deploymentLimit() {
+        return LONG_LIMIT.plus(new JobTimes(job.spec()).startLimit());
+    }
+
+    /** A rollout takes the instances one after the other. */
+    Duration healthLimit() {
+        int count = job.model().groups().stream().mapToInt(GroupBlock::count).sum();
+        return RECOVERY_LIMIT
+                .plus(Uptime.forWait(job.model(), job.cluster().timeline()).limit())
+                .plus(new JobTimes(job.spec()).minHealthyTime().multipliedBy(count));
+    }
+
+    /** Promotes healthy canaries, as an operator would. */
+    void deployed(Duration limit) {
+        long version = JobVersion.current(job.cluster(), job.spec()).number();
+        Function<JobState, Optional<String>> lack = staying(job.cluster(), Uptime::forWait, JobState::lackOfHealth);
+        step(
+                newWait().withChecks().ofNewJob(),
                 "version " + version + " of job " + job.id() + " is deployed",
-                LONG_LIMIT.plus(new JobTimes(job.spec()).startLimit()),
-                () -> {
-                    Optional<String> problem = unhealthy(uptime, isOfThisVersion);
-                    // Those of earlier versions may have failed, which says nothing about this one.
-                    watch.look(isOfThisVersion);
-                    // After the allocations: Nomad creates the deployment together with the first of them.
-                    Optional<String> unfinished = job.nomad().jobs().history(job.id()).deployments().stream()
-                            .filter(deployment -> deployment.jobVersion() == version)
-                            .max(Comparator.comparingLong(Deployment::createIndex))
-                            .flatMap(this::advance);
-                    return problem.or(() -> unfinished);
+                limit,
+                state -> {
+                    state.deployment().filter(JobVersion::awaitsPromotion).ifPresent(this::promote);
+                    return lack.apply(state);
                 });
     }
 
-    /** Promotes healthy canaries, as an operator would. Returns what the deployment waits for. */
-    private Optional<String> advance(Deployment deployment) {
-        String state = "The deployment of job " + job.id() + " is " + deployment.status() + ": "
-                + deployment.statusDescription();
-        if (Set.of("failed", "cancelled").contains(deployment.status())) {
-            throw new TaskEndedException(state + listed(job.health()));
-        }
-        List<Deployment.Group> withCanaries = deployment.groups().values().stream()
-                .filter(group -> group.desiredCanaries() > 0 && !group.promoted())
-                .toList();
-        if (!withCanaries.isEmpty()
-                && withCanaries.stream().allMatch(group -> group.healthy() >= group.desiredCanaries())) {
-            job.nomad().deployments().promote(deployment.id());
-        }
-        return deployment.status().equals("successful") ? Optional.empty() : Optional.of(state);
-    }
-
-    void healthy(List<NodeSpec> without) {
-        Uptime uptime = Uptime.forWait(job.model(), job.cluster().timeline());
-        List<String> names = without.stream().map(NodeSpec::name).toList();
-        await(
-                "job " + job.id() + " is healthy" + (names.isEmpty() ? "" : " without " + String.join(", ", names)),
-                RECOVERY_LIMIT.plus(uptime.limit()),
-                () -> unhealthy(uptime, allocation -> !names.contains(allocation.nodeName())));
-    }
-
-    /** What is wrong, unless each group has its count of healthy allocations of the wanted kind, and Nomad wants no other to run. */
-    private Optional<String> unhealthy(Uptime uptime, Predicate<Allocation> isWanted) {
-        List<AllocationHealth> all = job.health();
-        Optional<String> unproven = uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
-        List<AllocationHealth> live = all.stream()
-                .filter(one -> one.allocation().desiredStatus().equals("run")
-                        && Set.of("pending", "running")
-                                .contains(one.allocation().clientStatus()))
-                .toList();
-        int count = job.model().groups().stream().mapToInt(GroupBlock::count).sum();
-        boolean areEnough = job.model().isEverywhere()
-                ? !live.isEmpty() && newest(all).filter(isWanted).noneMatch(JobWaits::isDown)
-                : live.size() == count;
-        return areEnough && live.stream().allMatch(one -> one.isHealthy() && isWanted.test(one.allocation()))
-                ? unproven.map(job.cluster().timeline().redaction()::apply)
-                : Optional.of("its allocations are:" + listed(all));
-    }
-
-    void completed() {
-        StartWatch watch = watch();
-        await("job " + job.id() + " has completed", LONG_LIMIT, () -> {
-            boolean isOver = job.isOver();
-            // Until then Nomad may reschedule one that has failed.
-            watch.look(allocation -> isOver || !allocation.isEnded());
-            List<AllocationHealth> all = job.health();
-            boolean isComplete = !all.isEmpty()
-                    && newest(all)
-                            .allMatch(last -> last.clientStatus().equals("complete")
-                                    && last.desiredStatus().equals("run"));
-            if (isOver && !isComplete) {
-                throw new TaskEndedException("Job " + job.id() + " has ended without completing:" + listed(all));
+    void healthy(Set<String> without, Duration limit) {
+        requireAllocations();
+        Function<JobState, Optional<String>> lack = staying(job.cluster(), Uptime::forWait, JobState::lackOfHealth);
+        String what =
+                "job " + job.id() + " is healthy" + (without.isEmpty() ? "" : " without " + String.join(", ", without));
+        step(newWait().withChecks().without(without), what, limit, state -> {
+            if (state.deployment().filter(JobVersion::awaitsPromotion).isPresent()) {
+                throw new TaskEndedException("Job " + job.id() + " cannot go on, since the canaries of version "
+                        + state.version().number() + " wait for their promotion. Call promote() first.");
             }
-            return isOver ? Optional.empty() : Optional.of("its allocations are:" + listed(all));
+            return lack.apply(state);
         });
     }
 
-    /** The newest allocation of each instance. Those of a system job all have one name. */
-    private Stream<Allocation> newest(List<AllocationHealth> all) {
-        return all.stream()
-                .map(AllocationHealth::allocation)
-                .collect(Collectors.groupingBy(one -> one.name() + (job.model().isEverywhere() ? one.nodeName() : "")))
-                .values()
-                .stream()
-                .map(attempts -> Collections.max(attempts, Comparator.comparingLong(Allocation::createIndex)));
+    /** Adds to a condition that the allocations have stayed up. Each version has its own time. */
+    static Function<JobState, Optional<String>> staying(
+            Cluster cluster,
+            BiFunction<JobModel, Timeline, Uptime> measure,
+            Function<JobState, Optional<String>> lack) {
+        Map<Long, Uptime> byVersion = new HashMap<>();
+        return state -> {
+            JobVersion version = state.version();
+            Optional<String> unproven = byVersion
+                    .computeIfAbsent(version.index(), any -> measure.apply(version.model(), cluster.timeline()))
+                    .look(
+                            state.all(),
+                            AllocationHealth::allocation,
+                            one -> one.isHealthy() && version.has(one.allocation()));
+            return lack.apply(state).or(() -> unproven);
+        };
     }
 
-    private static boolean isDown(Allocation allocation) {
-        return Set.of("failed", "lost", "unknown").contains(allocation.clientStatus());
+    void promoted(Duration limit) {
+        step(newWait().withChecks(), "the canaries of job " + job.id() + " are promoted", limit, state -> {
+            Optional<Deployment> withCanaries = state.deployment()
+                    .filter(found -> found.groups().values().stream().anyMatch(group -> group.desiredCanaries() > 0));
+            if (withCanaries.isEmpty()) {
+                if (state.deployment().isPresent()
+                        || state.allocations().stream().anyMatch(state.version()::has)) {
+                    throw new IllegalStateException(
+                            "Version " + state.version().number() + " of job " + job.id()
+                                    + " has no canaries. Only an update that replaces tasks has them, if its group sets canary.");
+                }
+                return Optional.of("it has no canaries yet");
+            }
+            withCanaries.filter(JobVersion::awaitsPromotion).ifPresent(this::promote);
+            boolean isPromoted = withCanaries.get().groups().values().stream()
+                    .allMatch(group -> group.promoted() || group.desiredCanaries() == 0);
+            return isPromoted ? Optional.empty() : Optional.of("not all canaries are healthy");
+        });
     }
 
-    private StartWatch watch() {
-        return new StartWatch(job, new Story(job.cluster().timeline())::warn);
+    private void promote(Deployment deployment) {
+        job.nomad().deployments().promote(deployment.id());
     }
 
-    private String listed(List<AllocationHealth> allocations) {
-        return allocations.isEmpty()
-                ? " none"
-                : job.cluster()
-                        .timeline()
-                        .redaction()
-                        .apply(allocations.stream().map(one -> "\n  - " + one).collect(Collectors.joining()));
+    void rolledBack(Duration limit) {
+        JobState restored = step(newWait().expectingFailure(), "job " + job.id() + " is rolled back", limit, state -> {
+            if (state.version().rollback().isPresent()) {
+                return Optional.empty();
+            }
+            String version = "version " + state.version().number() + " of job " + job.id();
+            if (!state.revertsByItself()) {
+                throw new TaskEndedException("Nomad will not roll back " + version + ", which lacks auto_revert");
+            }
+            if (state.deployment()
+                    .filter(found -> found.status().equals("successful"))
+                    .isPresent()) {
+                throw new TaskEndedException(
+                        "Nomad will not roll back " + version + ", whose deployment has succeeded");
+            }
+            return Optional.of("Nomad has not given up " + version);
+        });
+        JobVersion.choose(job.cluster(), restored.version().index());
     }
 
-    private void await(String what, Duration limit, Supplier<Optional<String>> problem) {
-        new Story(job.cluster().timeline()).await("wait until " + what, limit, () -> Polling.await(what, limit)
-                .pollInterval(Duration.ofMillis(200))
-                // For the test's line in the stack trace.
-                .pollInSameThread()
-                .untilAsserted(() -> problem.get().ifPresent(seen -> {
-                    throw new AssertionError(seen);
-                })));
+    void completed(Duration limit) {
+        if (!job.model().isBatch()) {
+            throw new IllegalStateException("Job " + job.id() + " never completes; use awaitHealthy");
+        }
+        requireAllocations();
+        step(newWait(), "job " + job.id() + " has completed", limit, JobState::lackOfCompletion);
+    }
+
+    /** An allocation of the current version that runs, or with {@code orCompleted} one that has done its work. */
+    Allocation anyAllocation(boolean orCompleted, Duration limit) {
+        requireAllocations();
+        Function<JobState, Optional<Allocation>> first = state -> {
+            Predicate<Allocation> runs = one -> state.version().has(one) && RunningJob.isMeantToRunAndDoes(one);
+            return state.allocations().stream()
+                    .filter(runs.or(one -> orCompleted && state.version().hasCompleted(one)))
+                    .min(Comparator.comparing(Allocation::nodeName).thenComparing(Allocation::name));
+        };
+        JobState found = newWait()
+                .until(
+                        "a running allocation of job " + job.id(),
+                        limit,
+                        state -> first.apply(state).isPresent()
+                                ? Optional.empty()
+                                : Optional.of("no allocation of version "
+                                        + state.version().number() + " runs"));
+        return first.apply(found).orElseThrow();
+    }
+
+    /** Callers reach any version, and need no Nomad. So that is asked only if there is no instance. */
+    void passing(String service, Duration limit) {
+        Supplier<Optional<String>> lack =
+                () -> job.cluster().consul().health().passing(service).isEmpty()
+                        ? Optional.of("Consul lists no passing instance")
+                        : Optional.empty();
+        if (Polling.await("Consul's answer on service " + service, limit)
+                .until(lack::get, any -> true)
+                .isPresent()) {
+            newWait().withChecks().until("a passing instance of " + service, limit, any -> lack.get());
+        }
+    }
+
+    private void requireAllocations() {
+        if (job.model().isParent()) {
+            throw new IllegalStateException("Job " + job.id() + " is periodic or parameterized, and has no allocations"
+                    + " of its own; wait for the job that dispatch() or work() returns");
+        }
+    }
+
+    private JobWait newWait() {
+        return new JobWait(job, new Story(job.cluster().timeline())::warn);
+    }
+
+    private JobState step(JobWait wait, String what, Duration limit, Function<JobState, Optional<String>> lack) {
+        return new Story(job.cluster().timeline())
+                .await("wait until " + what, limit, () -> wait.until(what, limit, lack));
     }
 }

@@ -2,41 +2,43 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Chaos;
-import io.nonet.chaos.MachineFault;
 import io.nonet.client.ApiException;
-import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.client.nomad.JobSubmission;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A job that was submitted to Nomad.
  *
  * <p>Methods ask Nomad and Consul for the current state, and throw {@link io.nonet.client.ClientException} if these do not answer.
  *
- * @param spec the version that was submitted last
+ * <p>Waits and assertions are about the job as it was last submitted or scaled, through this object or in any other way. Allocations of
+ * earlier versions never satisfy them, and a rollback fails them. A wait that can no longer succeed throws a {@link TaskEndedException} with
+ * the cause, and one that reaches its limit a {@link org.awaitility.core.ConditionTimeoutException} with what it saw last. Methods that only
+ * look, such as {@link #running} and {@link #healthy}, return the allocations of all versions.
+ *
+ * @param spec the version with which this object was made
  * @param model what Nonet has read from that version; its type is not part of the API
  */
 public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
@@ -60,7 +62,9 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
 
     /** Submits a job without planning it, or a new version of the job with this id. Returns before allocations are placed. */
     public static RunningJob run(Cluster cluster, JobSpec spec) {
-        cluster.nomad().inNamespace(spec.namespace()).jobs().run(spec);
+        JobSubmission submission =
+                cluster.nomad().inNamespace(spec.namespace()).jobs().run(spec);
+        JobVersion.choose(cluster, submission.jobModifyIndex());
         return new RunningJob(cluster, spec);
     }
 
@@ -72,69 +76,121 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      * @throws TaskEndedException if the deployment fails, or Nomad gives up a task; the message has the task's last output
      */
     public static RunningJob deploy(Cluster cluster, JobFile file) {
+        RunningJob job = runLasting(cluster, file);
+        JobWaits waits = new JobWaits(job);
+        waits.deployed(waits.deploymentLimit());
+        return job;
+    }
+
+    /** The same with another limit than ten minutes and the job's {@code healthy_deadline}. It counts from the submission. */
+    public static RunningJob deploy(Cluster cluster, JobFile file, Duration limit) {
+        RunningJob job = runLasting(cluster, file);
+        new JobWaits(job).deployed(limit);
+        return job;
+    }
+
+    private static RunningJob runLasting(Cluster cluster, JobFile file) {
         PlannedJob planned = PlannedJob.plan(cluster, file);
         if (planned.endsByItself()) {
             throw new JobFileException(
                     file.name() + ": a batch job has no deployment; use RunningJob.run and awaitCompletion");
         }
-        RunningJob job = run(cluster, planned.spec());
-        new JobWaits(job).deployed();
-        return job;
+        return run(cluster, planned.spec());
     }
 
     /**
-     * Waits until the job has its count of allocations, and all have stayed healthy: checks for {@code min_healthy_time}, and tasks for at
-     * least 12 s, too. The job gets three minutes besides that time. Nomad and Consul notice a failure only after some seconds, so after one
-     * use {@link #awaitHealthyWithout}.
+     * Waits until the job has the allocations that Nomad wants, its deployment has succeeded, and all have stayed healthy: checks for {@code
+     * min_healthy_time}, and tasks for at least 12 s, too. The job gets three minutes besides that time. Nomad and Consul notice a failure
+     * only after some seconds, so after one use {@link #awaitHealthyWithout}. Canaries need {@link #promote} first.
      */
     public void awaitHealthy() {
-        new JobWaits(this).healthy(List.of());
+        awaitHealthy(new JobWaits(this).healthLimit());
     }
 
-    /** The same, and none of them is on this client. */
+    public void awaitHealthy(Duration limit) {
+        new JobWaits(this).healthy(Set.of(), limit);
+    }
+
+    /** The same, and none of them is on this client. A copy there may still run, which the assertion {@code withoutOverlap} finds. */
     public void awaitHealthyWithout(NodeSpec client) {
-        new JobWaits(this).healthy(List.of(client));
+        awaitHealthyWithout(client, new JobWaits(this).healthLimit());
+    }
+
+    public void awaitHealthyWithout(NodeSpec client, Duration limit) {
+        new JobWaits(this).healthy(Set.of(client.name()), limit);
     }
 
     /**
      * Waits up to ten minutes until a batch job has completed all its allocations.
      *
      * @throws TaskEndedException if it fails or is stopped
-     * @throws IllegalStateException if it is of another type, or periodic or parameterized; see {@link #work}
+     * @throws IllegalStateException if it is of another type, or periodic or parameterized; see {@link #dispatch}
      */
     public void awaitCompletion() {
-        if (!spec.type().endsWith("batch") || model.isParent()) {
-            throw new IllegalStateException("Job " + id() + " never completes; "
-                    + (model.isParent() ? "wait for the job that work() returns" : "use awaitHealthy"));
-        }
-        new JobWaits(this).completed();
+        awaitCompletion(JobWaits.LONG_LIMIT);
     }
 
-    /** A client on which the job runs; waits until there is one. */
-    public NodeSpec anyClient() {
-        List<Allocation> running = Polling.await("a running allocation of job " + id(), WorkloadStory.GET_HEALTHY)
-                .until(this::running, found -> !found.isEmpty());
-        return cluster.topology()
-                .node(running.stream()
-                        .map(Allocation::nodeName)
-                        .sorted()
-                        .findFirst()
-                        .orElseThrow());
+    public void awaitCompletion(Duration limit) {
+        new JobWaits(this).completed(limit);
     }
 
     /**
-     * Starts clients that request a path from the job's first service in Consul. Returns after the first answer, whether good or bad.
+     * Waits until Nomad has given up the version that was last submitted, and has gone back to an earlier one by {@code auto_revert}. From
+     * then on waits and assertions are about that one: {@code job.update(broken).awaitRollback().awaitHealthy()}.
+     *
+     * @throws TaskEndedException if the deployment ends in another way
+     */
+    public RunningJob awaitRollback() {
+        return awaitRollback(new JobWaits(this).deploymentLimit());
+    }
+
+    public RunningJob awaitRollback(Duration limit) {
+        new JobWaits(this).rolledBack(limit);
+        return current();
+    }
+
+    /**
+     * Waits until the canaries are healthy, and promotes them. Returns before the other allocations are replaced.
+     *
+     * @throws IllegalStateException if the version has no canaries
+     */
+    public RunningJob promote() {
+        return promote(new JobWaits(this).deploymentLimit());
+    }
+
+    public RunningJob promote(Duration limit) {
+        new JobWaits(this).promoted(limit);
+        return this;
+    }
+
+    /** A client on which the job runs; waits up to 80 s until there is one. */
+    public NodeSpec anyClient() {
+        return anyClient(WorkloadStory.GET_HEALTHY);
+    }
+
+    public NodeSpec anyClient(Duration limit) {
+        return cluster.topology()
+                .node(new JobWaits(this).anyAllocation(false, limit).nodeName());
+    }
+
+    /**
+     * Starts clients that request a path from the job's first service in Consul, once an instance of any version passes its checks. Returns
+     * after the first answer, whether good or bad.
      *
      * @throws IllegalStateException if the job has no such service
      */
     public ServiceTraffic traffic(String path) {
+        // Nomad goes by the agents, which may tell the servers later.
+        return traffic(path, AgentsView.KNOWN_TO_SERVERS);
+    }
+
+    /** The same with another limit than 50 s for that instance. */
+    public ServiceTraffic traffic(String path, Duration limit) {
         String service = services().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Job " + id()
                         + " registers no service in Consul; a Trial also sends requests to those in Nomad"));
-        // Nomad goes by the agents, which may tell the servers later.
-        Polling.await("a passing instance of " + service, AgentsView.KNOWN_TO_SERVERS)
-                .until(() -> !cluster.consul().health().passing(service).isEmpty());
+        new JobWaits(this).passing(service, limit);
         ServiceTraffic traffic = ServiceTraffic.discovering(cluster, service, path);
         try {
             Polling.await("an answer of " + service, Polling.SOON)
@@ -150,8 +206,75 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
         return spec.id();
     }
 
+    /** Submits a changed copy of {@link #spec}. Returns before allocations are placed. */
     public RunningJob change(UnaryOperator<JobSpec> change) {
         return run(cluster, change.apply(spec));
+    }
+
+    /**
+     * Plans and submits a new version. Returns before allocations are placed: {@code job.update(next).awaitHealthy()}.
+     *
+     * @throws JobFileException if the file is wrong or of another job, or the clients cannot run the job
+     */
+    public RunningJob update(JobFile file) {
+        JobSpec next = PlannedJob.plan(cluster, file).spec();
+        if (!next.id().equals(id()) || !next.namespace().equals(spec.namespace())) {
+            throw new JobFileException(file.name() + ": expected job " + id() + " in namespace " + spec.namespace()
+                    + ", found " + next.id() + " in " + next.namespace() + "; use RunningJob.run for another job");
+        }
+        return run(cluster, next);
+    }
+
+    /**
+     * Changes the count of the job's only group. Returns before allocations are placed or stopped: {@code job.scale(5).awaitHealthy()}.
+     *
+     * @throws IllegalStateException if it has several groups
+     * @throws ApiException if Nomad refuses it, as during a deployment, or beyond the limits of the group's {@code scaling}
+     */
+    public RunningJob scale(int count) {
+        List<String> groups =
+                current().model.groups().stream().map(GroupBlock::name).toList();
+        if (groups.size() != 1) {
+            throw new IllegalStateException(
+                    "Job " + id() + " has the groups " + String.join(", ", groups) + "; name the one to scale");
+        }
+        return scale(groups.get(0), count);
+    }
+
+    /** The same for one of several groups. */
+    public RunningJob scale(String group, int count) {
+        JobSubmission submission = nomad().jobs().scale(id(), group, count, "scaled by a test");
+        JobVersion.choose(cluster, submission.jobModifyIndex());
+        return current();
+    }
+
+    private RunningJob current() {
+        JobVersion version = JobVersion.current(cluster, spec);
+        return new RunningJob(cluster, version.spec(), version.model());
+    }
+
+    /**
+     * Dispatches a parameterized job, or launches a periodic one now: {@code job.dispatch(Map.of("day", "monday")).awaitCompletion()}.
+     *
+     * @return the child, which is a job like any other
+     * @throws IllegalStateException if the job is neither
+     * @throws JobFileException if Nomad refuses the dispatch
+     */
+    public RunningJob dispatch(Map<String, String> meta, byte[] payload) {
+        if (!model.isParent()) {
+            throw new IllegalStateException("Job " + id() + " is neither parameterized nor periodic, and runs already");
+        }
+        return launch(meta, payload, "Pass its meta and payload to dispatch().");
+    }
+
+    /** The same without a payload. */
+    public RunningJob dispatch(Map<String, String> meta) {
+        return dispatch(meta, new byte[0]);
+    }
+
+    /** The same without meta. */
+    public RunningJob dispatch() {
+        return dispatch(Map.of());
     }
 
     /**
@@ -162,43 +285,119 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      * @throws JobFileException if Nomad refuses the dispatch, or the payload cannot be read
      */
     public RunningJob work(JobNeeds.Dispatch with) {
-        if (model.periodic().isPresent()) {
-            String evaluation = nomad().jobs().launchPeriodic(id());
-            return child(nomad().evaluations().read(evaluation).orElseThrow().jobId());
-        }
-        if (model.parameters().isEmpty()) {
-            return this;
-        }
         try {
-            byte[] payload = with.payload().isEmpty()
+            byte[] payload = with.payload().isEmpty() || model.parameters().isEmpty()
                     ? new byte[0]
                     : Files.readAllBytes(with.payload().get());
-            return child(nomad().jobs().dispatch(id(), payload, with.meta()).id());
-        } catch (ApiException e) {
-            throw new JobFileException(
-                    "Cannot dispatch job " + id() + ": "
-                            + e.body().strip()
-                            + "\nSet --payload FILE and --meta NAME=VALUE, or use JobNeeds.Dispatch.",
-                    e);
+            return launch(with.meta(), payload, "Set --payload FILE and --meta NAME=VALUE, or use JobNeeds.Dispatch.");
         } catch (IOException e) {
             throw new JobFileException(
                     "Cannot read the payload " + with.payload().orElseThrow() + ": " + FileErrors.reason(e), e);
         }
     }
 
+    /** The dispatch of a job that is also periodic has a periodic child. */
+    private RunningJob launch(Map<String, String> meta, byte[] payload, String remedy) {
+        if (model.parameters().isPresent()) {
+            String dispatched;
+            try {
+                dispatched = nomad().jobs().dispatch(id(), payload, meta).id();
+            } catch (ApiException e) {
+                throw new JobFileException(
+                        "Cannot dispatch job " + id() + ": " + e.body().strip() + "\n" + remedy, e);
+            }
+            return child(dispatched).launch(meta, payload, remedy);
+        }
+        if (model.periodic().isPresent()) {
+            String evaluation = nomad().jobs().launchPeriodic(id());
+            return child(nomad().evaluations().read(evaluation).orElseThrow().jobId());
+        }
+        return this;
+    }
+
     private RunningJob child(String id) {
         return new RunningJob(cluster, nomad().jobs().spec(id).orElseThrow());
+    }
+
+    /**
+     * What the tasks of the current version have written so far, as far as Nomad keeps it: for each task its stdout, and then its stderr.
+     * It has allocations that have ended, but none whose client Nomad has lost. Does not wait, and is empty before a task has started.
+     */
+    public String logs() {
+        return new JobTasks(this).logs(Optional.empty());
+    }
+
+    /** The same for the tasks of this name. */
+    public String logs(String task) {
+        return new JobTasks(this).logs(Optional.of(task));
+    }
+
+    /** The same for one task of an allocation of any version. */
+    public String logs(Allocation allocation, String task) {
+        return new JobTasks(this).logs(allocation, task);
+    }
+
+    /**
+     * The text of a file in an allocation of the job's only group that runs or has completed. Waits for one as {@link #anyClient} does.
+     *
+     * @param path such as {@code alloc/data/x} or {@code TASK/local/x}; {@code local/x} is enough if the group has one main task
+     * @throws ApiException if there is no such file, or it is in a task's {@code secrets}
+     */
+    public String file(String path) {
+        return file(new JobTasks(this).anyAllocation(true), path);
+    }
+
+    public String file(Allocation allocation, String path) {
+        return new JobTasks(this).file(allocation, path);
+    }
+
+    /** The names in a folder, which is found as a {@link #file} is. They are in order, and those of folders end with a slash. */
+    public List<String> files(String folder) {
+        return files(new JobTasks(this).anyAllocation(true), folder);
+    }
+
+    public List<String> files(Allocation allocation, String folder) {
+        return new JobTasks(this).files(allocation, folder);
+    }
+
+    /**
+     * Runs a command inside the job's main task, as {@code nomad alloc exec} does: without a shell and without input, for up to a minute.
+     * Waits for an allocation as {@link #anyClient} does. An exit code other than 0 is a result, and no exception.
+     *
+     * @throws IllegalStateException if the job has several groups or main tasks
+     * @throws ApiException if Nomad cannot start the command; most drivers give a missing program an exit code instead
+     */
+    public ExecResult exec(String... command) {
+        JobTasks tasks = new JobTasks(this);
+        Allocation allocation = tasks.anyAllocation(false);
+        return exec(allocation, tasks.mainTask(allocation, "use exec(allocation, task, command)"), command);
+    }
+
+    /** The same inside any task. */
+    public ExecResult exec(Allocation allocation, String task, String... command) {
+        return exec(allocation, task, Duration.ofMinutes(1), command);
+    }
+
+    /** The same with another limit. At the limit it throws an {@link io.nonet.client.ApiUnreachableException}. */
+    public ExecResult exec(Allocation allocation, String task, Duration limit, String... command) {
+        return new JobTasks(this).exec(allocation, task, limit, List.of(command));
     }
 
     /** Stops the job, and waits until Nomad has told all its allocations to stop. They may still run then. */
     public void stop(Duration limit) {
         nomad().jobs().stop(id(), false);
-        Polling.await("all allocations of job " + id() + " told to stop", limit).until(() -> {
-            List<Allocation> all = allocations();
-            new Workarounds(cluster.topology(), nomad()).stopSkippedGroups(all);
-            return all.stream()
-                    .allMatch(one -> one.isEnded() || !one.desiredStatus().equals("run"));
-        });
+        Polling.await("all allocations of job " + id() + " told to stop", limit)
+                .until(
+                        () -> {
+                            List<Allocation> all = allocations();
+                            new Workarounds(cluster.topology(), nomad()).stopSkippedGroups(all);
+                            return all.stream()
+                                    .filter(one -> !one.isEnded()
+                                            && one.desiredStatus().equals("run"))
+                                    .map(one -> one.name() + " on " + one.nodeName() + " is " + one.clientStatus())
+                                    .toList();
+                        },
+                        List::isEmpty);
     }
 
     /** Whether Nomad reports the job as dead: a batch job has finished, or was given up. */
@@ -235,39 +434,11 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
 
     /** The health of all allocations that Nomad still knows. Asks Consul first. */
     public List<AllocationHealth> health() {
-        List<ServiceBlock> inConsul = model.servicesInConsul();
-        List<ServiceBlock> inNomad = model.servicesInNomad();
-        List<ServiceInstance> instances = inConsul.stream()
-                .flatMap(service -> namesInConsul(service).stream()
-                        .flatMap(name -> service.has(ProxyBlock.Kind.PROXY)
-                                ? Stream.of(name, name + ServiceBlock.SIDECAR)
-                                : Stream.of(name)))
-                .distinct()
-                .flatMap(name -> cluster.consul().health().service(name).stream())
-                .toList();
-        // The servers report their allocations as healthy for some more seconds.
-        List<String> poweredOff = Chaos.on(cluster).active().stream()
-                .map(ActiveFault::fault)
-                .filter(MachineFault.class::isInstance)
-                .flatMap(fault -> fault.targets().stream())
-                .toList();
-        return allocations().stream()
-                .map(allocation -> allocation.isRunning() && poweredOff.contains(allocation.nodeName())
-                        ? new AllocationHealth(allocation, List.of("its machine is off"))
-                        : AllocationHealth.of(this, allocation, inConsul, instances, inNomad))
-                .toList();
-    }
-
-    private Collection<String> namesInConsul(ServiceBlock service) {
-        return service.hasVariableInName()
-                ? cluster.consul().catalog().services().keySet().stream()
-                        .filter(service::mayBeNamed)
-                        .toList()
-                : List.of(service.name());
+        return new JobHealth(this).ofAllocations();
     }
 
     /**
-     * Checks that each task runs, or can still start. Call it while the job starts: in Awaitility's {@code untilAsserted} it ends the wait.
+     * Checks that each task of the current version runs, or can still start. Call it while the job starts: in Awaitility's {@code untilAsserted} it ends the wait.
      *
      * @throws TaskEndedException if a task has ended, and Nomad will not restart or reschedule it
      * @see StartWatch
@@ -303,29 +474,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      * {@code nomad} its allocation must be healthy.
      */
     public Set<String> servicesDown() {
-        List<ServiceBlock> inConsul = model.servicesInConsul();
-        List<ServiceBlock> inNomad = model.servicesInNomad();
-        List<String> healthyGroups = inNomad.isEmpty()
-                ? List.of()
-                : healthy().stream().map(Allocation::taskGroup).toList();
-        Set<String> down = Stream.concat(inConsul.stream(), inNomad.stream())
-                .map(ServiceBlock::name)
-                .collect(Collectors.toCollection(TreeSet::new));
-        List<Allocation> allocations = inConsul.isEmpty() ? List.of() : allocations();
-        inConsul.stream()
-                .filter(service -> hasPassingInstance(service, allocations))
-                .forEach(service -> down.remove(service.name()));
-        inNomad.stream()
-                .filter(service -> healthyGroups.contains(service.group()))
-                .forEach(service -> down.remove(service.name()));
-        return down;
-    }
-
-    /** Only instances of these allocations count: a name with a variable also matches other services. */
-    private boolean hasPassingInstance(ServiceBlock service, List<Allocation> allocations) {
-        return namesInConsul(service).stream()
-                .flatMap(name -> cluster.consul().health().passing(name).stream())
-                .anyMatch(instance -> allocations.stream().anyMatch(one -> service.matches(instance, one)));
+        return new JobHealth(this).servicesDown();
     }
 
     /** A client of any Nomad server, in the job's namespace. */

@@ -1,10 +1,14 @@
 package io.nonet.scenarios.workload;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Allocations.Output;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.vault.VaultClient;
+import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -21,18 +25,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Watches the tasks of a job that starts. Reports each task that ends, with its exit code and last output, or cannot start. If the job
+ * Watches the tasks of a job's current version while it starts. Reports each task that ends, with its exit code and last output, or cannot start. If the job
  * takes long, reports once what it waits for, such as a failing health check.
  */
 public final class StartWatch {
     /** Lines of a task's output in a message. */
     private static final int OUTPUT_LINES = 10;
+
+    /** Of a task that writes without line breaks, or has run for long. */
+    private static final int OUTPUT_BYTES = 4096;
+
+    private static final int MOST_CAUSES = 3;
 
     /**
      * A key, variable or secret that a template waits for, as consul-template names it. After an at sign follows its datacenter, or its namespace
@@ -80,16 +90,28 @@ public final class StartWatch {
      * @throws JobFileException if a client cannot pull an image, which is not the job's failure
      */
     public void look() {
-        look(any -> true);
+        JobVersion version = JobVersion.current(job.cluster(), job.spec());
+        look(version, job.allocations(), job::health, any -> true);
     }
 
-    /** The same for some allocations. */
-    void look(Predicate<Allocation> counts) {
-        List<StoppedTask> stopped = stoppedTasks().stream()
-                .filter(task -> counts.test(task.allocation()))
-                .toList();
+    /**
+     * The same for what a wait has seen.
+     *
+     * @param isFinal whether a task that looks given up ends the wait
+     */
+    void look(JobState state, Predicate<StoppedTask> isFinal) {
+        look(state.version(), state.allocations(), state::all, isFinal);
+    }
+
+    private void look(
+            JobVersion version,
+            List<Allocation> all,
+            Supplier<List<AllocationHealth>> healthOfAll,
+            Predicate<StoppedTask> isFinal) {
+        List<StoppedTask> stopped = stoppedTasks(version, version::has, all);
         requireImages(stopped);
-        for (StoppedTask task : requireAlive(stopped)) {
+        requireAlive(stopped, isFinal);
+        for (StoppedTask task : stopped) {
             String id = task.allocation().id() + " " + task.name() + " "
                     + task.cause().time();
             if (!reported.contains(id)) {
@@ -100,8 +122,10 @@ public final class StartWatch {
         }
         if (!delayReported && job.cluster().timeline().since(start).compareTo(SLOW) > 0) {
             delayReported = true;
-            job.health().stream()
-                    .filter(health -> !health.isHealthy())
+            healthOfAll.get().stream()
+                    .filter(health -> !health.isHealthy() && version.has(health.allocation()))
+                    .filter(health -> health.allocation().desiredStatus().equals("run")
+                            && !version.hasCompleted(health.allocation()))
                     .findFirst()
                     .ifPresent(health -> report.accept("Not healthy after " + SLOW.toSeconds() + " s: " + health));
         }
@@ -115,20 +139,28 @@ public final class StartWatch {
         }
     }
 
-    /** Does the same without reports; returns the tasks that do not run now. */
-    List<StoppedTask> requireAlive() {
-        return requireAlive(stoppedTasks());
+    /** Does the same without reports. */
+    void requireAlive() {
+        JobVersion version = JobVersion.current(job.cluster(), job.spec());
+        requireAlive(stoppedTasks(version, version::has, job.allocations()), any -> true);
     }
 
-    private List<StoppedTask> requireAlive(List<StoppedTask> stopped) {
+    private void requireAlive(List<StoppedTask> stopped, Predicate<StoppedTask> isFinal) {
         List<StoppedTask> givenUp = stopped.stream()
-                .filter(task -> task.isGivenUp() && !hasTemplateData(task.cause()))
+                .filter(task -> task.isGivenUp() && isFinal.test(task) && !hasTemplateData(task.cause()))
                 .toList();
         if (!givenUp.isEmpty()) {
             throw new TaskEndedException(
                     givenUp.stream().map(this::message).distinct().collect(Collectors.joining("\n")));
         }
-        return stopped;
+    }
+
+    /** Why the tasks of some allocations do not run, with their last output. Each begins with a line break. */
+    String causes(JobState state, Predicate<Allocation> counts) {
+        return stoppedTasks(state.version(), counts, state.allocations()).stream()
+                .limit(MOST_CAUSES)
+                .map(task -> "\n" + message(task))
+                .collect(Collectors.joining());
     }
 
     /** Whether the data that a template waits for exists. On a busy machine a client may report it as missing, and find it soon after. */
@@ -167,17 +199,28 @@ public final class StartWatch {
     }
 
     private String lastLines(StoppedTask task) {
-        List<String> lines = Stream.of(Output.values())
-                .flatMap(output -> job.nomad()
-                        .allocations()
-                        .logs(task.allocation().id(), task.name(), output)
-                        .lines())
-                .filter(line -> !line.isBlank())
-                .toList();
+        List<String> lines;
+        try {
+            lines = Stream.of(Output.values())
+                    .flatMap(output -> tail(task, output))
+                    .filter(line -> !line.isBlank())
+                    .toList();
+        } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
+            return "; its output cannot be read: " + e.getMessage();
+        }
         return lines.isEmpty()
                 ? "; it wrote no output"
                 : "; its last output:\n  "
                         + String.join("\n  ", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
+    }
+
+    /** A line that is cut may begin with a part of a secret, which no mask would find. */
+    private Stream<String> tail(StoppedTask task, Output output) {
+        String text = job.nomad().allocations().logTail(task.allocation().id(), task.name(), output, OUTPUT_BYTES);
+        return text.getBytes(UTF_8).length < OUTPUT_BYTES
+                ? text.lines()
+                : Stream.concat(Stream.of("…"), text.lines().skip(1));
     }
 
     /** Why a task does not run: its last event that is no consequence of another, as {@code Restarting} is; or else its last event. */
@@ -191,11 +234,9 @@ public final class StartWatch {
     }
 
     /** The tasks that should run, but have ended or cannot start. */
-    private List<StoppedTask> stoppedTasks() {
-        Map<String, List<Allocation>> byName = job.allocations().stream()
-                .collect(Collectors.groupingBy(allocation -> job.spec().type().startsWith("sys")
-                        ? allocation.name() + " " + allocation.nodeId()
-                        : allocation.name()));
+    private List<StoppedTask> stoppedTasks(JobVersion version, Predicate<Allocation> counts, List<Allocation> all) {
+        Map<String, List<Allocation>> byName =
+                all.stream().filter(counts).collect(Collectors.groupingBy(version::instanceOf));
         List<StoppedTask> stopped = new ArrayList<>();
         for (List<Allocation> sameName : byName.values()) {
             Allocation newest = sameName.stream()
@@ -205,7 +246,7 @@ public final class StartWatch {
                 boolean cannotStart = state.state().equals("pending")
                         && cause(state).filter(StartWatch::isCause).isPresent();
                 if (state.failed() || cannotStart) {
-                    boolean givenUp = isGivenUp(state, ends(sameName, name), newest.taskGroup());
+                    boolean givenUp = isGivenUp(version.model(), state, ends(sameName, name), newest.taskGroup());
                     cause(state).ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, givenUp)));
                 }
             });
@@ -228,18 +269,18 @@ public final class StartWatch {
                 .sum();
     }
 
-    private boolean isGivenUp(TaskState state, long ends, String group) {
+    private static boolean isGivenUp(JobModel model, TaskState state, long ends, String group) {
         // A missing program is missing on every client.
         if (mentions(state, "unrecoverable")) {
             return state.failed();
         }
         // Another task of the job may write what the template waits for; without one nobody will.
         if (cause(state).filter(EventType.TEMPLATE_WAITS::matches).isPresent()) {
-            return job.model().tasks().size() == 1;
+            return model.tasks().size() == 1;
         }
         boolean restarts = !state.failed()
                 && EventType.restartDelay(state).orElse(Duration.ZERO).compareTo(LONGEST_DELAY) <= 0;
-        return !restarts && (ends >= MAX_ENDS || !isRescheduled(group));
+        return !restarts && (ends >= MAX_ENDS || !isRescheduled(model, group));
     }
 
     private static boolean mentions(TaskState state, String text) {
@@ -250,8 +291,7 @@ public final class StartWatch {
     }
 
     /** By {@code reschedule} of the group, or else of the job. By default Nomad reschedules services and batch jobs. */
-    private boolean isRescheduled(String group) {
-        JobModel model = job.model();
+    private static boolean isRescheduled(JobModel model, String group) {
         return !model.isEverywhere()
                 && model.groups().stream()
                         .filter(found -> found.name().equals(group))

@@ -12,6 +12,7 @@ import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -57,35 +58,28 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
         JobSpec spec = change.apply(shipped(job));
         long start = now();
         RunningJob running = step("run " + JobFile.shipped(job).name(), () -> RunningJob.run(cluster, spec));
-        step("wait until " + healthy + " allocations of " + running.id() + " are healthy", () -> await(
-                        healthy + " healthy allocations of " + running.id(), GET_HEALTHY)
-                .untilAsserted(() -> requireHealthy(running.health(), healthy)));
+        step(
+                "wait until " + healthy + " allocations of " + running.id() + " are healthy",
+                () -> awaitCount(running, healthy, GET_HEALTHY, state -> state.lackOfHealth(healthy)));
         measure("time-to-healthy", since(start), HEALTHY);
         return running;
     }
 
-    /** Waits until exactly this number of allocations runs, and all of them have been healthy for their {@code min_healthy_time}. */
+    /**
+     * Waits until exactly this number of allocations runs, all of the version that was last submitted, and they have been healthy for their
+     * {@code min_healthy_time}.
+     */
     public void awaitHealthy(RunningJob job, int count) {
-        Uptime uptime = Uptime.forScenario(job.model(), cluster.timeline());
-        await(count + " healthy allocations of " + job.id(), GET_HEALTHY.plus(uptime.limit()))
-                .untilAsserted(() -> {
-                    List<AllocationHealth> all = job.health();
-                    Optional<String> unproven =
-                            uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
-                    requireHealthy(all, count);
-                    if (unproven.isPresent()) {
-                        throw new AssertionError(unproven.get());
-                    }
-                });
+        Duration limit = GET_HEALTHY.plus(
+                Uptime.forScenario(job.model(), cluster.timeline()).limit());
+        awaitCount(
+                job, count, limit, JobWaits.staying(cluster, Uptime::forScenario, state -> state.lackOfHealth(count)));
     }
 
-    private static void requireHealthy(List<AllocationHealth> all, int count) {
-        assertThat(all.stream().filter(AllocationHealth::isHealthy))
-                .as("healthy allocations of %s", all)
-                .hasSize(count);
-        assertThat(all.stream().map(AllocationHealth::allocation).filter(RunningJob::isMeantToRunAndDoes))
-                .as("running allocations of %s", all)
-                .hasSize(count);
+    private static void awaitCount(
+            RunningJob job, int count, Duration limit, Function<JobState, Optional<String>> lack) {
+        // A scenario ends tasks and takes their room on purpose.
+        new JobWait(job, warning -> {}).withChecks().until(count + " healthy allocations of " + job.id(), limit, lack);
     }
 
     /** Starts clients that request {@code /} from a service in Consul, and waits for enough answers. */

@@ -1,7 +1,9 @@
 package io.nonet.jobs.testing;
 
+import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.pki.ClusterSecrets;
 import io.nonet.topology.pki.Identity;
@@ -63,6 +65,16 @@ public final class TestingCluster implements AutoCloseable {
     public TestingCluster answers(String path, String json) {
         String complete = UsualFields.added(path, json);
         return answers(path, any -> response(200, complete));
+    }
+
+    /** Lets Nomad have this job as its version 0, without a deployment, and with nothing left to place. */
+    public RunningJob runs(JobSpec job) {
+        String path = "/v1/job/" + job.id();
+        answers(path, job.json().put("Version", 0).toString())
+                .answers(path + "/deployments", "[]")
+                .answers(path + "/evaluations", "[]")
+                .answers(path + "/plan", "{\"FailedTGAllocs\": null, \"Annotations\": null}");
+        return new RunningJob(cluster, job);
     }
 
     /** Sets what answers each request for this path. */

@@ -28,17 +28,6 @@ class OverlapTest {
     }
 
     @Test
-    void stoppingAndEndedAllocationsDoNotOverlap() {
-        assertThat(RunningJobAssert.overlapping(
-                        List.of(
-                                FIRST,
-                                allocation("web[0]", "b", "stop", "running", false),
-                                allocation("web[0]", "b", "run", "failed", false)),
-                        false))
-                .isEmpty();
-    }
-
-    @Test
     void aCanaryDoesNotOverlap() {
         assertThat(RunningJobAssert.overlapping(
                         List.of(FIRST, allocation("web[0]", "b", "run", "running", true)), false))

@@ -195,8 +195,18 @@ class RunningJobAssertTest {
     void aSystemJobRunsOneAllocationOfANameOnEachClient() {
         runs(allocation(FIRST, 0, "running"), named("web.web[0]", SECOND, 1));
 
-        assertThat(job("system")).withoutOverlap();
         assertThatThrownBy(() -> assertThat(web).withoutOverlap()).hasMessageContaining(SECOND);
+        assertThat(job("system")).withoutOverlap();
+    }
+
+    @Test
+    void stoppingAndEndedAllocationsDoNotOverlap() {
+        runs(
+                allocation(FIRST, 0, "running"),
+                allocation(SECOND, 0, "running").replace("\"run\"", "\"stop\""),
+                allocation(THIRD, 0, "failed"));
+
+        assertThat(web).withoutOverlap();
     }
 
     @Test
@@ -223,7 +233,7 @@ class RunningJobAssertTest {
         ArrayNode groups = json.putArray("TaskGroups");
         announces(groups.addObject().put("Name", "web"), "web");
         announces(groups.addObject().put("Name", "api"), "api");
-        return new RunningJob(agents.cluster(), new JobSpec(json));
+        return agents.runs(new JobSpec(json));
     }
 
     private static void announces(ObjectNode group, String service) {

@@ -156,7 +156,7 @@ class JobHealthTest {
     }
 
     private RunningJob job(String group) {
-        return new RunningJob(agents.cluster(), TestingJob.job(group));
+        return agents.runs(TestingJob.job(group));
     }
 
     private void allocationIs(String status, String taskState, String events) {

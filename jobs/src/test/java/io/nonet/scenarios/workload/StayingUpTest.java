@@ -95,9 +95,7 @@ class StayingUpTest {
                         any -> json(
                                 "{'c':{'ID':'c','Check':'c','Service':'web','Mode':'healthiness','Output':'','StatusCode':0,'Status':'%s'}}"
                                         .formatted(at(script, looks.get() - 1) == 'x' ? "failure" : "success")));
-        return new RunningJob(
-                agents.cluster(),
-                TestingJob.job("""
+        return agents.runs(TestingJob.job("""
                 {'Name':'g','Count':1,'Update':{'MinHealthyTime':%d},
                  'Services':[{'Name':'web','Provider':'nomad','Checks':[{'Type':'tcp'}]}],
                  'Tasks':[{'Name':'side','Lifecycle':{'Hook':'prestart','Sidecar':true}},{'Name':'once','Lifecycle':{'Hook':'prestart'}}]}

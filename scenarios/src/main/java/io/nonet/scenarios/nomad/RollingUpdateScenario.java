@@ -109,6 +109,7 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
     void aBadVersionIsRevertedToTheLastGoodOne() {
         underTraffic(update -> update.put("AutoRevert", true), (web, traffic) -> {
             submitBadVersion(web, "submit version 1, whose health check fails", job -> job.withMeta("health", "500"));
+            web.awaitRollback(SOON);
             awaitSuccess(web, 2);
             checkOnlyVersionAnswers(traffic, "1");
             check("the bad version answered no request", () -> assertThat(traffic.answersSince(0, "version 2 "))

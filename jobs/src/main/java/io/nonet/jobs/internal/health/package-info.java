@@ -1,4 +1,4 @@
-/** Decides whether a job has stayed up for long enough to be called healthy. */
+/** Decides which allocations count for a job, whether they still run, and whether they have stayed up for long enough. */
 @NullMarked
 package io.nonet.jobs.internal.health;
 

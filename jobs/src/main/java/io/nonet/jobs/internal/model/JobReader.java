@@ -35,7 +35,9 @@ final class JobReader {
                 job.givenBlock("Periodic")
                         .map(block -> new JobModel.Periodic(
                                 block.origin(), block.flag("Enabled").orElse(true), block.isTrue("ProhibitOverlap"))),
+                // A dispatched child keeps its parent's block.
                 job.givenBlock("ParameterizedJob")
+                        .filter(block -> !job.isTrue("Dispatched"))
                         .map(block -> new JobModel.Parameters(
                                 block.origin(),
                                 block.texts("MetaRequired"),

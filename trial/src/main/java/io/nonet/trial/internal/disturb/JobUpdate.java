@@ -3,15 +3,14 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,13 +23,15 @@ final class JobUpdate {
 
     private final Stage stage;
     private final TrialJob job;
+    private final JobVersion followed;
     private boolean wasPromotedByHand;
 
     /** Follows the version that Nomad has now. */
     JobUpdate(Stage stage, TrialJob job) {
         this.stage = stage;
         this.job = job;
-        this.version = job.running.nomad().jobs().read(job.id()).orElseThrow().version();
+        this.followed = JobVersion.current(stage.cluster, job.spec());
+        this.version = followed.number();
     }
 
     /** @param what such as {@code a new version} */
@@ -105,9 +106,7 @@ final class JobUpdate {
     }
 
     Optional<Deployment> deployment() {
-        return job.running.nomad().jobs().history(job.id()).deployments().stream()
-                .filter(found -> found.jobVersion() == version)
-                .max(Comparator.comparingLong(Deployment::createIndex));
+        return followed.deployment();
     }
 
     boolean hasFailed() {
@@ -115,7 +114,7 @@ final class JobUpdate {
     }
 
     boolean runs(Allocation allocation) {
-        return Objects.equals(allocation.jobVersion(), version);
+        return followed.has(allocation);
     }
 
     boolean wasPromotedByHand() {
@@ -142,9 +141,7 @@ final class JobUpdate {
 
     /** Promotes canaries that are healthy and wait for it, as an operator would. */
     void promoteIfDue(Deployment deployment) {
-        if (deployment.statusDescription().contains("requires manual promotion")
-                && deployment.groups().values().stream()
-                        .allMatch(group -> group.promoted() || group.healthy() >= group.desiredCanaries())) {
+        if (JobVersion.awaitsPromotion(deployment)) {
             job.running.nomad().deployments().promote(deployment.id());
             wasPromotedByHand = true;
         }

@@ -2,12 +2,12 @@ package io.nonet.trial.internal.jobs;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
@@ -269,22 +269,13 @@ public final class TrialJob {
 
     /** The groups of which Nomad cannot place an allocation now, each with the reason. */
     public Map<Group, String> unplaced() {
-        List<Evaluation> evaluations =
-                running.nomad().jobs().history(running.id()).evaluations();
+        Map<String, PlacementFailure> failed =
+                JobVersion.unplaced(running.nomad().jobs().history(running.id()).evaluations());
         Map<Group, String> reasons = new LinkedHashMap<>();
-        if (evaluations.stream().anyMatch(evaluation -> evaluation.status().equals("blocked"))) {
-            // The scheduler's latest run tells: a blocked evaluation may be older than the placement.
-            Map<String, PlacementFailure> failed = evaluations.stream()
-                    .filter(evaluation -> evaluation.status().equals("complete")
-                            || !evaluation.failedGroups().isEmpty())
-                    .max(Comparator.comparingLong(Evaluation::modifyIndex))
-                    .map(Evaluation::failedGroups)
-                    .orElse(Map.of());
-            for (Group group : groups) {
-                PlacementFailure failure = failed.get(group.name());
-                if (failure != null) {
-                    reasons.put(group, Placement.error(spec(), failure));
-                }
+        for (Group group : groups) {
+            PlacementFailure failure = failed.get(group.name());
+            if (failure != null) {
+                reasons.put(group, Placement.error(spec(), failure));
             }
         }
         return reasons;

@@ -2,19 +2,15 @@ package io.nonet.trial.internal.store;
 
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import io.nonet.jobs.internal.Resources;
+import io.nonet.jobs.internal.health.TaskProcesses;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,10 +24,6 @@ import java.util.stream.Stream;
 
 /** A running task of an allocation, as its program sees it. It holds secrets, so {@link #toString} shows only its name. */
 public final class RunningTask {
-    private static final String SCRIPT = Resources.text(RunningTask.class, "tasks.pl");
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final JsonMapper JSON = new JsonMapper();
-
     private final String name;
     private final List<Program> programs;
     private final Map<String, String> variables;
@@ -84,7 +76,7 @@ public final class RunningTask {
      */
     public static List<RunningTask> of(Cluster cluster, GroupBlock group, Allocation allocation) {
         Machine client = cluster.machine(allocation.nodeName());
-        return of(group.tasks(), allocation.id(), arguments -> ask(client, arguments));
+        return of(group.tasks(), allocation.id(), arguments -> TaskProcesses.ask(client, arguments));
     }
 
     /** @param script runs {@code tasks.pl} with these arguments */
@@ -142,22 +134,6 @@ public final class RunningTask {
 
     private static List<String> texts(JsonNode list) {
         return valuesOf(list).map(JsonNode::asText).toList();
-    }
-
-    /** Unlike {@link Machine#run}, it puts nothing of the output into an error. */
-    private static JsonNode ask(Machine client, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of("perl", "-e", SCRIPT, "--"));
-        command.addAll(arguments);
-        ExecResult result = client.exec(LIMIT, command);
-        if (!result.succeeded()) {
-            throw new MachineException(
-                    client.node().name(), "cannot look at its tasks: exit code " + result.exitCode());
-        }
-        try {
-            return JSON.readTree(result.stdout());
-        } catch (JsonProcessingException quotesTheOutput) {
-            throw new MachineException(client.node().name(), "cannot look at its tasks: expected JSON");
-        }
     }
 
     public String name() {

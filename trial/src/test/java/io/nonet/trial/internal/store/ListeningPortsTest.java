@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.jobs.internal.Resources;
+import io.nonet.jobs.internal.health.TaskProcesses;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.testing.TestingJob;
@@ -116,7 +117,7 @@ class ListeningPortsTest {
 
     private static JsonNode script(List<String> arguments) {
         List<String> command =
-                new ArrayList<>(List.of("perl", "-e", Resources.text(RunningTask.class, "tasks.pl"), "--"));
+                new ArrayList<>(List.of("perl", "-e", Resources.text(TaskProcesses.class, "tasks.pl"), "--"));
         command.addAll(arguments);
         ProcessBuilder perl = new ProcessBuilder(command).redirectErrorStream(true);
         // So that the script finds no Docker to ask.

@@ -1,0 +1,76 @@
+package io.nonet.scenarios.workload;
+
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.MachineFault;
+import io.nonet.client.consul.ServiceInstance;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Asks Consul and Nomad how a job's allocations and services are at this moment. */
+record JobHealth(RunningJob job) {
+    List<AllocationHealth> ofAllocations() {
+        List<ServiceBlock> inConsul = job.model().servicesInConsul();
+        List<ServiceBlock> inNomad = job.model().servicesInNomad();
+        List<ServiceInstance> instances = inConsul.stream()
+                .flatMap(service -> namesInConsul(service).stream()
+                        .flatMap(name -> service.has(ProxyBlock.Kind.PROXY)
+                                ? Stream.of(name, name + ServiceBlock.SIDECAR)
+                                : Stream.of(name)))
+                .distinct()
+                .flatMap(name -> job.cluster().consul().health().service(name).stream())
+                .toList();
+        // The servers report their allocations as healthy for some more seconds.
+        List<String> poweredOff = Chaos.on(job.cluster()).active().stream()
+                .map(ActiveFault::fault)
+                .filter(MachineFault.class::isInstance)
+                .flatMap(fault -> fault.targets().stream())
+                .toList();
+        return job.allocations().stream()
+                .map(allocation -> allocation.isRunning() && poweredOff.contains(allocation.nodeName())
+                        ? new AllocationHealth(allocation, List.of("its machine is off"))
+                        : AllocationHealth.of(job, allocation, inConsul, instances, inNomad))
+                .toList();
+    }
+
+    private Collection<String> namesInConsul(ServiceBlock service) {
+        return service.hasVariableInName()
+                ? job.cluster().consul().catalog().services().keySet().stream()
+                        .filter(service::mayBeNamed)
+                        .toList()
+                : List.of(service.name());
+    }
+
+    Set<String> servicesDown() {
+        List<ServiceBlock> inConsul = job.model().servicesInConsul();
+        List<ServiceBlock> inNomad = job.model().servicesInNomad();
+        List<String> healthyGroups = inNomad.isEmpty()
+                ? List.of()
+                : job.healthy().stream().map(Allocation::taskGroup).toList();
+        Set<String> down = Stream.concat(inConsul.stream(), inNomad.stream())
+                .map(ServiceBlock::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<Allocation> allocations = inConsul.isEmpty() ? List.of() : job.allocations();
+        inConsul.stream()
+                .filter(service -> hasPassingInstance(service, allocations))
+                .forEach(service -> down.remove(service.name()));
+        inNomad.stream()
+                .filter(service -> healthyGroups.contains(service.group()))
+                .forEach(service -> down.remove(service.name()));
+        return down;
+    }
+
+    /** Only instances of these allocations count: a name with a variable also matches other services. */
+    private boolean hasPassingInstance(ServiceBlock service, List<Allocation> allocations) {
+        return namesInConsul(service).stream()
+                .flatMap(name -> job.cluster().consul().health().passing(name).stream())
+                .anyMatch(instance -> allocations.stream().anyMatch(one -> service.matches(instance, one)));
+    }
+}

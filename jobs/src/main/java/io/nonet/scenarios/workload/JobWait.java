@@ -1,0 +1,205 @@
+package io.nonet.scenarios.workload;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.client.ClientException;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.Deployment;
+import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.StartWatch.StoppedTask;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** One wait for a job. It is about the {@link JobVersion} that Nomad has at each look, and ends as soon as it can no longer succeed. */
+final class JobWait {
+    /** {@code DefaultServiceJobReschedulePolicy} in {@code nomad/structs/structs.go} of Nomad 1.6.3. */
+    private static final Duration USUAL_RESCHEDULE_DELAY = Duration.ofSeconds(30);
+
+    /** A task that starts at every other attempt fails so often once in a thousand times. */
+    private static final int MOST_QUICK_ATTEMPTS = 10;
+
+    private final RunningJob job;
+    private final Consumer<String> warnings;
+    private final StartWatch watch;
+    private final Standstill standstill = new Standstill();
+    private final Set<String> warned = new HashSet<>();
+    private Set<String> without = Set.of();
+    private boolean withChecks;
+    private boolean isNewJob;
+    private boolean expectsFailure;
+    private @Nullable Set<String> endedBefore;
+    private @Nullable JobState last;
+    private String lastLack = "";
+
+    /** @param warnings gets each task that ends and each placement that fails, while Nomad may still recover */
+    JobWait(RunningJob job, Consumer<String> warnings) {
+        this.job = job;
+        this.warnings = warnings;
+        this.watch = new StartWatch(job, warnings);
+    }
+
+    /** Each look has the results of the services' checks. */
+    JobWait withChecks() {
+        withChecks = true;
+        return this;
+    }
+
+    JobWait without(Set<String> clients) {
+        without = clients;
+        return this;
+    }
+
+    /** For a job that was submitted just now, so that the test had no chance to supply what it lacks. */
+    JobWait ofNewJob() {
+        isNewJob = true;
+        return this;
+    }
+
+    /** For a version that should fail: neither that nor its rollback ends the wait. */
+    JobWait expectingFailure() {
+        expectsFailure = true;
+        return this;
+    }
+
+    /**
+     * Waits until the job lacks nothing, and returns that look.
+     *
+     * @throws TaskEndedException if it never will
+     * @throws ConditionTimeoutException at the limit, with the last look
+     */
+    JobState until(String what, Duration limit, Function<JobState, Optional<String>> lack) {
+        try {
+            Polling.await(what, limit)
+                    .pollInterval(Duration.ofMillis(200))
+                    // For the test's line in the stack trace.
+                    .pollInSameThread()
+                    .untilAsserted(() -> look(lack));
+        } catch (ConditionTimeoutException e) {
+            boolean hasNoAnswer = e.getCause() instanceof ClientException && !lastLack.isEmpty();
+            throw new ConditionTimeoutException(
+                    masked(Story.reason(e) + (hasNoAnswer ? "\nBefore that, " + lastLack : "")));
+        }
+        return requireNonNull(last);
+    }
+
+    private void look(Function<JobState, Optional<String>> lack) {
+        JobState state = JobState.read(job, withChecks, without);
+        last = state;
+        if (state.version().isGone()) {
+            throw new TaskEndedException("Nomad has no job " + job.id() + ": it was purged, or never submitted");
+        }
+        if (!expectsFailure) {
+            state.version().rollback().ifPresent(reason -> {
+                throw new TaskEndedException(
+                        masked(reason + failures(state) + "\nIf the test expects that, call awaitRollback() first."));
+            });
+        }
+        Optional<String> lacking = lack.apply(state);
+        if (lacking.isEmpty()) {
+            return;
+        }
+        hopeless(state).ifPresent(reason -> {
+            throw new TaskEndedException(masked("Job " + job.id() + " cannot go on, since " + reason + "; "
+                    + lacking.get() + state.described() + watch.causes(state, state.version()::has)));
+        });
+        lastLack = lacking.get() + state.described();
+        throw new AssertionError(lastLack);
+    }
+
+    /** What became of the version before this one: why its tasks ended, or else what this wait saw last of it. */
+    private String failures(JobState state) {
+        Predicate<Allocation> wasRolledBack =
+                one -> Long.valueOf(state.version().number() - 1).equals(one.jobVersion());
+        String causes = watch.causes(state, wasRolledBack);
+        return !causes.isEmpty() || lastLack.isEmpty() ? causes : "\nBefore that, " + lastLack;
+    }
+
+    private Optional<String> hopeless(JobState state) {
+        if (state.version().isStopped()) {
+            return Optional.of("it was stopped");
+        }
+        if (endedBefore == null) {
+            endedBefore = new HashSet<>();
+            state.allocations().stream()
+                    .filter(Allocation::isEnded)
+                    .map(Allocation::id)
+                    .forEach(endedBefore::add);
+        }
+        try {
+            watch.look(state, task -> isFinal(task, state));
+        } catch (TaskEndedException e) {
+            throw state.deployment().isPresent() && state.revertsByItself()
+                    ? new TaskEndedException(
+                            e.getMessage()
+                                    + "\nBy auto_revert Nomad will roll back to a stable version, if there is one; awaitRollback() waits for that.")
+                    : e;
+        }
+        state.unplaced().stream().filter(warned::add).map(this::masked).forEach(warnings);
+        return state.deployment()
+                .flatMap(JobWait::halt)
+                .or(() -> expectsFailure ? Optional.empty() : standstill.look(state));
+    }
+
+    private static Optional<String> halt(Deployment deployment) {
+        // After a rollback, the next look has the restored version.
+        if (deployment.status().equals("failed") && !JobVersion.rollsBack(deployment)) {
+            return Optional.of("its deployment has failed");
+        }
+        if (deployment.status().equals("paused")) {
+            return Optional.of("its deployment is paused");
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a task that looks given up ends the wait. Where Nomad's next attempt may well succeed, {@link Standstill} decides. */
+    private boolean isFinal(StoppedTask task, JobState state) {
+        Allocation allocation = task.allocation();
+        if (expectsFailure) {
+            return false;
+        }
+        if (EventType.TEMPLATE_WAITS.matches(task.cause())) {
+            return isNewJob || isAlone();
+        }
+        if (state.version().model().isBatch()) {
+            return state.version().isDead() || !allocation.isEnded();
+        }
+        Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
+        boolean wasHealthy = verdict != null && Boolean.TRUE.equals(verdict.healthy());
+        boolean isOldNews = endedBefore != null && endedBefore.contains(allocation.id());
+        return !wasHealthy && !isOldNews && !isRetriedSoon(allocation, state);
+    }
+
+    /** A file that shortens the delay of {@code reschedule} expects its task to fail now and then. */
+    private static boolean isRetriedSoon(Allocation failed, JobState state) {
+        long attempts = state.allocations().stream()
+                .filter(one -> state.version().has(one) && one.name().equals(failed.name()))
+                .count();
+        return attempts < MOST_QUICK_ATTEMPTS
+                && state.version().model().groups().stream()
+                        .filter(group -> group.name().equals(failed.taskGroup()))
+                        .map(GroupBlock::reschedule)
+                        .filter(policy -> !policy.isOff())
+                        .flatMap(policy -> policy.delay().stream())
+                        .anyMatch(delay -> !delay.isZero() && delay.compareTo(USUAL_RESCHEDULE_DELAY) < 0);
+    }
+
+    /** Another job may write what a template waits for. */
+    private boolean isAlone() {
+        return job.cluster().nomad().inNamespace("*").jobs().list().stream()
+                .allMatch(other -> other.id().equals(job.id()) || other.status().equals("dead"));
+    }
+
+    private String masked(String text) {
+        return job.cluster().timeline().redaction().apply(text);
+    }
+}
