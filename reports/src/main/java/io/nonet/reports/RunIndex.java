@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Writes report files: the page of a single run, or the reports of all runs of a {@code mvn verify} or {@code nonet scenario run} and an
@@ -29,9 +28,6 @@ import java.util.regex.Pattern;
  */
 public final class RunIndex {
     public static final String PAGE = "index.html";
-
-    /** The beginning of a run folder's name; the run's name follows. */
-    private static final Pattern TIME_PREFIX = Pattern.compile("^\\d{8}T\\d{6}\\.\\d{3}Z-(?=.)");
 
     private final Path folder;
     private final List<IndexView.Row> rows = new ArrayList<>();
@@ -97,8 +93,7 @@ public final class RunIndex {
     private UnreadableRun unreadable(Path runFile, String problem) {
         Path file = runFile.toAbsolutePath().normalize();
         String run = file.getName(file.getNameCount() - 2).toString();
-        return new UnreadableRun(
-                TIME_PREFIX.matcher(run).replaceFirst(""), relative(file), problem, lastModified(file));
+        return UnreadableRun.of(run, relative(file), problem, lastModified(file));
     }
 
     private static Instant lastModified(Path runFile) {
@@ -125,7 +120,7 @@ public final class RunIndex {
     }
 
     /** Writes or replaces a file, and returns it. */
-    private static Path write(Path file, String text) {
+    static Path write(Path file, String text) {
         try {
             OwnerOnly.write(file, text.getBytes(StandardCharsets.UTF_8));
             return file;
@@ -134,5 +129,12 @@ public final class RunIndex {
                     + " with nonet report --output FILE.";
             throw new UnusableFolderException("The report " + file + " can't be written", remedy, e);
         }
+    }
+
+    /** @deprecated use {@link #writeReports} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static Optional<Path> write(Path folder, String title, List<Path> runFiles) {
+        return writeReports(folder, title, runFiles);
     }
 }

@@ -21,7 +21,7 @@ public final class ApiAccess {
     /** The environment variable with another address of the API, such as that of a proxy. */
     public static final String URL = "DIGITALOCEAN_API_URL";
 
-    private static final URI DEFAULT_BASE = URI.create("https://api.digitalocean.com");
+    public static final URI DEFAULT_BASE = URI.create("https://api.digitalocean.com");
     private static final int HIGHEST_PORT = 65_535;
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 

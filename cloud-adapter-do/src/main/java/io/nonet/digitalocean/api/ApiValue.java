@@ -115,9 +115,14 @@ public interface ApiValue {
      * @param slug empty for an image that is being retired
      * @param regions the slugs of the regions that have it
      */
-    record Image(String slug, String status, List<String> regions) implements ApiValue {
+    record Image(long id, String slug, String distribution, String status, List<String> regions) implements ApiValue {
         public Image {
             regions = List.copyOf(regions);
+        }
+
+        /** Without an id and a distribution. */
+        public Image(String slug, String status, List<String> regions) {
+            this(0, slug, "", status, regions);
         }
 
         /** Whether new droplets in a region can boot from it. */
@@ -147,7 +152,12 @@ public interface ApiValue {
     }
 
     /** A public SSH key of the account, for new droplets. */
-    record SshKey(long id, String name) implements Named {}
+    record SshKey(long id, String name, String publicKey) implements Named {
+        /** Without the key itself. */
+        public SshKey(long id, String name) {
+            this(id, name, "");
+        }
+    }
 
     /** A tag of resources. */
     record Tag(String name, @Nullable Resources resources) implements Named {

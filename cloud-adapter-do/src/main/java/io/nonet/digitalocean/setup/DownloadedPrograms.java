@@ -28,16 +28,45 @@ import java.util.Set;
  */
 public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String hashicorpKey, String sums)
         implements Programs {
+    public static final String HASHICORP_VARIABLE = "NONET_HASHICORP_URL";
+    public static final String TOXIPROXY_VARIABLE = "NONET_TOXIPROXY_URL";
+
     private static final URI HASHICORP = URI.create("https://releases.hashicorp.com");
     private static final URI TOXIPROXY = URI.create("https://github.com/Shopify/toxiproxy/releases/download");
     private static final URI CNI = URI.create("https://github.com/containernetworking/plugins/releases/download");
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
+    /** @deprecated use {@link #from}; this gets the CNI plugins from their publisher */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public DownloadedPrograms(URI hashicorp, URI toxiproxy) {
+        this(hashicorp, toxiproxy, MachineSetUp.text("hashicorp.asc"), MachineSetUp.text("toxiproxy.sha256"));
+    }
+
+    /** @deprecated use the constructor with all components; this gets the CNI plugins from their publisher */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public DownloadedPrograms(URI hashicorp, URI toxiproxy, String hashicorpKey, String toxiproxySums) {
+        this(
+                hashicorp,
+                toxiproxy,
+                CNI,
+                hashicorpKey,
+                toxiproxySums.stripTrailing() + "\n" + MachineSetUp.text("cni.sha256"));
+    }
+
+    /** @deprecated use {@link #sums}; both also have those of the CNI plugins */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public String toxiproxySums() {
+        return sums;
+    }
+
     /** Uses the publishers' sites, or the mirrors in environment variables. */
     public static DownloadedPrograms from(Map<String, String> environment) {
         return new DownloadedPrograms(
-                mirror(environment, "NONET_HASHICORP_URL", HASHICORP),
-                mirror(environment, "NONET_TOXIPROXY_URL", TOXIPROXY),
+                mirror(environment, HASHICORP_VARIABLE, HASHICORP),
+                mirror(environment, TOXIPROXY_VARIABLE, TOXIPROXY),
                 mirror(environment, "NONET_CNI_URL", CNI),
                 MachineSetUp.text("hashicorp.asc"),
                 MachineSetUp.text("toxiproxy.sha256") + MachineSetUp.text("cni.sha256"));

@@ -17,10 +17,15 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.StepTime;
 import io.nonet.reports.model.TypedCommand;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.List;
 
 /** Writes runs as JSON; see {@code docs/formats/summary.md} and the schema {@code summary.schema.json}. */
 public final class SummaryJson {
+    /** The field {@code schema} of the summary of one run. */
+    public static final String SCHEMA = "nonet-summary/1";
+
     private static final double NANOS = 1e9;
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
@@ -48,7 +53,7 @@ public final class SummaryJson {
     static ObjectNode of(RunReport run) {
         RunStarted started = run.started();
         ObjectNode json = MAPPER.createObjectNode()
-                .put("schema", "nonet-summary/1")
+                .put("schema", SCHEMA)
                 .put("runId", started.runId())
                 .put("name", started.name())
                 .put("verdict", run.ending().verdictWord())
@@ -170,5 +175,19 @@ public final class SummaryJson {
     private static void add(ObjectNode json, Counts counts) {
         json.put("ok", counts.ok()).put("fail", counts.fail()).put("info", counts.info());
         json.set("latencyMillis", MAPPER.valueToTree(counts.latencies()));
+    }
+
+    /** @deprecated use {@link #write(List, List)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static void write(List<RunReport> runs, List<UnreadableRun> unreadable, Writer out) throws IOException {
+        out.write(write(runs, unreadable));
+    }
+
+    /** @deprecated use {@link #write(RunReport)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static void write(RunReport run, Writer out) throws IOException {
+        out.write(write(run));
     }
 }

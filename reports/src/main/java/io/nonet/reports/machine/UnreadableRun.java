@@ -1,6 +1,7 @@
 package io.nonet.reports.machine;
 
 import java.time.Instant;
+import java.util.regex.Pattern;
 
 /**
  * A run without a report, because its run file could not be read, or the report failed.
@@ -13,4 +14,11 @@ import java.time.Instant;
 public record UnreadableRun(String name, String file, String problem, Instant written) {
     /** Shown instead of a verdict. */
     static final String WORD = "unreadable";
+
+    private static final Pattern TIME_PREFIX = Pattern.compile("^\\d{8}T\\d{6}\\.\\d{3}Z-(?=.)");
+
+    /** @param folder the name of the run's folder, which may begin with its time */
+    public static UnreadableRun of(String folder, String file, String problem, Instant written) {
+        return new UnreadableRun(TIME_PREFIX.matcher(folder).replaceFirst(""), file, problem, written);
+    }
 }

@@ -244,6 +244,13 @@ public record RunReport(
             Optional<String> error,
             Optional<StepKind> stepKind,
             Optional<String> id) {
+        /** @deprecated use the constructor with all components */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public StepTime(String name, StepTime.Kind kind, long endNanos, long nanos, Optional<String> error) {
+            this(name, kind, endNanos, nanos, error, Optional.empty(), Optional.empty());
+        }
+
         boolean is(StepKind wanted) {
             return stepKind.equals(Optional.of(wanted));
         }
@@ -279,6 +286,13 @@ public record RunReport(
 
         public Ending {
             reason = Words.shortened(reason, MAX_REASON);
+        }
+
+        /** @deprecated say whether the reason states the verdict; with this it does not */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Ending(Optional<Verdict> verdict, String reason, int lastLine, boolean cutOff) {
+            this(verdict, reason, false, lastLine, cutOff);
         }
 
         /** Of a run that JUnit did not count as skipped. */
