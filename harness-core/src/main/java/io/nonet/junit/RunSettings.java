@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -120,8 +121,10 @@ record RunSettings(
                         property(agent), property(agent) + "." + scenario, "nonet.upgrade." + agent.label())));
         String place =
                 cloud().isEmpty() ? "" : options(Stream.of("nonet.on", "nonet.region", "nonet.size", "nonet.budget"));
-        String defaultCommand = (isGradle() ? gradleCommand() : "mvn -B test -Dtest={test}") + " -Dnonet.seed={seed}"
-                + versions + place + (ryuk ? "" : " -Dnonet.ryuk=false");
+        // The environment belongs to these properties only if Maven has set them.
+        MavenRun maven = new MavenRun(properties, properties.containsKey("basedir") ? System.getenv() : Map.of());
+        String defaultCommand = (isGradle() ? gradleCommand() : maven.command(test)) + " -Dnonet.seed={seed}" + versions
+                + place + (ryuk ? "" : " -Dnonet.ryuk=false");
         return properties
                 .getProperty("nonet.repeat." + scenario, properties.getProperty("nonet.repeat", defaultCommand))
                 .replace("{scenario}", scenario)
