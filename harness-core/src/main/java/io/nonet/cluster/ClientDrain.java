@@ -1,6 +1,5 @@
 package io.nonet.cluster;
 
-import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.Nodes;
@@ -16,6 +15,11 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
     void run() {
+        run(DEADLINE.plus(Procedure.LIMIT));
+    }
+
+    /** @param limit for the wait; Nomad's deadline stays the same */
+    void run(Duration limit) {
         if (!client.is(Role.NOMAD_CLIENT)) {
             throw new IllegalArgumentException("Cannot drain " + client.name() + "; the Nomad clients are "
                     + String.join(", ", Readiness.names(cluster.topology().nomadClients())));
@@ -28,7 +32,6 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
             });
             cluster.timeline()
                     .record(new Observation.NodeState(client.name(), Optional.empty(), Observation.State.DRAINED));
-            Duration limit = DEADLINE.plus(Procedure.LIMIT);
             procedure.lastProblem(limit, this::whatIsLeft, () -> false).ifPresent(problem -> {
                 throw new NotReadyException(cluster.name(), limit, List.of(problem));
             });
@@ -39,7 +42,8 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
         NodeStub node = registration();
         List<String> left = nodes().allocations(node.id()).stream()
                 .filter(allocation -> !allocation.isEnded())
-                .map(Allocation::name)
+                .map(allocation -> allocation.name() + " (" + allocation.clientStatus() + ", desired "
+                        + allocation.desiredStatus() + ")")
                 .toList();
         return node.drain() || !left.isEmpty()
                 ? Optional.of(client.name() + " is still being drained, and has the allocations " + left)

@@ -139,9 +139,9 @@ record Departure(Cluster cluster, NodeSpec node) {
     private void forgetInConsul(AgentSystem consul, NodeSpec leader) {
         Procedure procedure = new Procedure(cluster);
         // Else the leader would register it again, and its healthy check would keep the name.
-        procedure.await(
-                "Consul knows that " + node.name() + " is gone",
-                () -> member(consul, leader).filter(Member::isAlive).isEmpty());
+        procedure.awaitNone("Consul knows that " + node.name() + " is gone", () -> member(consul, leader)
+                .filter(Member::isAlive)
+                .map(member -> leader.name() + " sees it as alive"));
         // Not -prune: an agent does that seconds later, also to a node that has come back, and then never sees that
         // one.
         if (member(consul, leader)

@@ -9,6 +9,7 @@ import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.pki.SecretsIssuer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -115,8 +116,10 @@ public final class GossipRotation {
             keys.stream().filter(other -> !other.equals(key)).forEach(keyring::remove);
         });
         GossipKeyring keyring = system.control().keyring(procedure.leader(system));
-        procedure.await(
-                "all members have only the new key", () -> keyring.keys().equals(Set.of(key)));
+        procedure.awaitNone("all members have only the new key", () -> {
+            Set<String> keys = keyring.keys();
+            return keys.equals(Set.of(key)) ? Optional.empty() : Optional.of("they have " + keys.size() + " key(s)");
+        });
     }
 
     /** A change fails while a member that has died still counts as alive, so it is repeated. */

@@ -3,8 +3,11 @@ package io.nonet.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.NodeSpec;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * The leaders of Consul and Nomad; {@link AgentSystem} finds them.
@@ -14,9 +17,11 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class Leaders {
     private final Cluster cluster;
+    private final Procedure procedure;
 
     Leaders(Cluster cluster) {
         this.cluster = cluster;
+        this.procedure = new Procedure(cluster);
     }
 
     public NodeSpec consul() {
@@ -46,23 +51,88 @@ public final class Leaders {
     /**
      * Waits until most servers follow another leader than this one, and returns it.
      *
-     * @throws NotReadyException if they do not within a minute
+     * @throws NotReadyException if they do not within a minute, with what they said last; at once if there is no other server, or if
+     *     active faults leave no quorum
      */
     public NodeSpec awaitConsulOtherThan(NodeSpec old) {
-        return awaitOther(cluster.consulSystem(), old);
+        return awaitOther(cluster.consulSystem(), old, procedure::usualLimit);
+    }
+
+    /** The same with another time limit. */
+    public NodeSpec awaitConsulOtherThan(NodeSpec old, Duration limit) {
+        return awaitOther(cluster.consulSystem(), old, () -> limit);
     }
 
     /** The same for Nomad. */
     public NodeSpec awaitNomadOtherThan(NodeSpec old) {
-        return awaitOther(cluster.nomadSystem(), old);
+        return awaitOther(cluster.nomadSystem(), old, procedure::usualLimit);
     }
 
-    private NodeSpec awaitOther(AgentSystem system, NodeSpec old) {
-        AtomicReference<NodeSpec> leader = new AtomicReference<>(old);
-        new Procedure(cluster)
-                .await(
-                        system.agent().title() + " has another leader than " + old.name(),
-                        () -> !old.equals(leader.updateAndGet(any -> system.majorityLeader())));
-        return requireNonNull(leader.get());
+    public NodeSpec awaitNomadOtherThan(NodeSpec old, Duration limit) {
+        return awaitOther(cluster.nomadSystem(), old, () -> limit);
+    }
+
+    private NodeSpec awaitOther(AgentSystem system, NodeSpec old, Supplier<Duration> limitToAsk) {
+        String what = system.agent().title() + " has another leader than " + old.name();
+        return procedure.step("wait until " + what, () -> {
+            long start = cluster.timeline().nanos();
+            Duration limit = limitToAsk.get();
+            AtomicReference<NodeSpec> leader = new AtomicReference<>(old);
+            AtomicReference<Optional<String>> hopeless = new AtomicReference<>(Optional.empty());
+            Optional<String> problem = procedure.lastProblem(
+                    limit,
+                    () -> {
+                        leader.set(system.majorityLeader());
+                        return old.equals(leader.get())
+                                ? Optional.of("most servers still name " + old.name())
+                                : Optional.empty();
+                    },
+                    () -> {
+                        hopeless.set(whyHopeless(system, old));
+                        return requireNonNull(hopeless.get()).isPresent();
+                    });
+            if (problem.isEmpty()) {
+                return requireNonNull(leader.get());
+            }
+            Optional<String> why = requireNonNull(hopeless.get());
+            throw new NotReadyException(
+                    cluster.name(),
+                    why.isPresent() ? cluster.timeline().since(start) : limit,
+                    List.of("expected that " + what + ": " + why.orElse(problem.get())));
+        });
+    }
+
+    private Optional<String> whyHopeless(AgentSystem system, NodeSpec old) {
+        List<NodeSpec> servers = system.servers();
+        if (servers.equals(List.of(old))) {
+            return Optional.of("it has no other server");
+        }
+        List<RecordedFault> faults = cluster.directory().readFaults();
+        List<NodeSpec> hit = servers.stream()
+                .filter(server -> faults.stream().anyMatch(fault -> fault.breaks(server, system.service())))
+                .toList();
+        if (haveMajority(servers, hit, faults)) {
+            return Optional.empty();
+        }
+        // A server that restarts, or is only slow, comes back.
+        List<NodeSpec> down = hit.stream()
+                .filter(server -> cluster.findMachine(server)
+                        .map(machine -> !Silence.halted(cluster, machine).isEmpty())
+                        .orElse(true))
+                .toList();
+        // The measurement knows which servers have lost their votes.
+        return haveMajority(servers, down, faults)
+                ? Optional.empty()
+                : system.votes().lostQuorum();
+    }
+
+    private static boolean haveMajority(List<NodeSpec> servers, List<NodeSpec> away, List<RecordedFault> faults) {
+        List<NodeSpec> left =
+                servers.stream().filter(server -> !away.contains(server)).toList();
+        return left.stream()
+                .anyMatch(leader -> left.stream()
+                                .filter(other -> faults.stream().noneMatch(fault -> fault.separates(leader, other)))
+                                .count()
+                        > servers.size() / 2);
     }
 }

@@ -344,8 +344,11 @@ public final class NodeChanges {
     }
 
     private void awaitAgents(List<NodeSpec> nodes) {
-        procedure.await("the agents of " + names(nodes) + " answer", () -> nodes.stream()
-                .allMatch(node -> agentsOf(node).allMatch(agent -> new AgentSystem(cluster, agent).answers(node))));
+        procedure.awaitNone("the agents of " + names(nodes) + " answer", () -> nodes.stream()
+                .flatMap(node -> agentsOf(node)
+                        .filter(agent -> !new AgentSystem(cluster, agent).answers(node))
+                        .map(agent -> agent.title() + " on " + node.name() + " does not"))
+                .findFirst());
         for (NodeSpec node : nodes) {
             record(node, Optional.empty(), Observation.State.UP);
             agentsOf(node).forEach(agent -> record(node, Optional.of(agent.label()), Observation.State.UP));

@@ -309,7 +309,7 @@ final class NomadRestore {
     /** A periodic job may launch another until it is stopped itself. */
     private void stopJobs(NomadClient client) {
         Set<List<String>> stopped = ConcurrentHashMap.newKeySet();
-        procedure.await("all jobs of the snapshot are stopped", () -> {
+        procedure.awaitNone("all jobs of the snapshot are stopped", () -> {
             List<JobStub> running = client.inNamespace("*").jobs().list().stream()
                     .filter(job -> !job.stop())
                     .toList();
@@ -317,7 +317,7 @@ final class NomadRestore {
                 client.inNamespace(job.namespace()).jobs().stop(job.id(), false);
                 stopped.add(List.of(job.namespace(), job.id()));
             });
-            return running.isEmpty();
+            return running.stream().findFirst().map(job -> running.size() + " are not, such as " + job.id());
         });
         if (!stopped.isEmpty()) {
             procedure.warn(

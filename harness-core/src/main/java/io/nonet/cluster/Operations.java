@@ -288,10 +288,25 @@ public final class Operations {
         awaitVotes();
     }
 
+    /** The same with a time limit for the leaders, and again for the votes. */
+    public void awaitLeaders(Duration limit) {
+        requireLeaders(cluster.systems(), limit);
+        awaitVotes(limit);
+    }
+
     /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */
     public void awaitVotes() {
+        awaitVotesWithin(this::forAVote);
+    }
+
+    /** The same with a time limit. */
+    public void awaitVotes(Duration limit) {
+        awaitVotesWithin(system -> limit);
+    }
+
+    private void awaitVotesWithin(Function<AgentSystem, Duration> limit) {
         Parallel.forEach(cluster.systems(), system -> procedure
-                .lastProblem(forAVote(system), () -> missingVote(system), () -> false)
+                .lastProblem(limit.apply(system), () -> missingVote(system), () -> false)
                 .ifPresent(procedure::warn));
     }
 
@@ -319,6 +334,10 @@ public final class Operations {
                 .max(Comparator.naturalOrder())
                 .orElseThrow()
                 .plusSeconds(13));
+        requireLeaders(systems, limit);
+    }
+
+    private void requireLeaders(List<AgentSystem> systems, Duration limit) {
         procedure
                 .lastProblem(
                         limit,

@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** The steps and waits of what an operator does to a running cluster. Each is recorded, so that the run shows the procedure. */
 record Procedure(Cluster cluster) {
@@ -62,6 +63,11 @@ record Procedure(Cluster cluster) {
         step("wait until " + what, () -> require(what, holds));
     }
 
+    /** Waits until there is no problem; see {@link #requireNone}. */
+    void awaitNone(String what, Supplier<Optional<String>> problem) {
+        step("wait until " + what, () -> requireNone(what, problem));
+    }
+
     /** Repeats calls until the agents accept them. */
     void retry(String description, Runnable calls) {
         step(description, () -> repeat(description, calls));
@@ -100,17 +106,25 @@ record Procedure(Cluster cluster) {
      * @throws NotReadyException at the {@link #LIMIT}, which is later with slower timers
      */
     void require(String what, BooleanSupplier holds) {
-        Supplier<Optional<String>> problem =
-                () -> look(() -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so"))
-                        .map(found -> "expected that " + what + ": " + found);
+        requireNone(what, () -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so"));
+    }
+
+    /** The same for a condition that can tell what it sees instead, such as {@code 2 jobs run}. */
+    void requireNone(String what, Supplier<Optional<String>> instead) {
+        Supplier<Optional<String>> problem = () -> look(instead).map(found -> "expected that " + what + ": " + found);
         if (problem.get().isEmpty()) {
             return;
         }
-        Duration limit = cluster.readiness()
-                .withSlack(cluster.machines().get(0).hostSpeed().stretch(LIMIT));
+        Duration limit = usualLimit();
         lastProblem(limit, problem, () -> false).ifPresent(last -> {
             throw new NotReadyException(cluster.name(), limit, List.of(last));
         });
+    }
+
+    /** The {@link #LIMIT} for this host, and for the cluster's timers. */
+    Duration usualLimit() {
+        return cluster.readiness()
+                .withSlack(cluster.machines().get(0).hostSpeed().stretch(LIMIT));
     }
 
     /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */
@@ -129,6 +143,9 @@ record Procedure(Cluster cluster) {
             });
         } catch (ConditionTimeoutException e) {
             // The last problem says more.
+        } catch (TerminalFailureException e) {
+            throw new TerminalFailureException(e.getMessage()
+                    + requireNonNull(last.get()).map(seen -> ": " + seen).orElse(""));
         }
         return requireNonNull(last.get());
     }

@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /**
  * Checks whether a cluster is ready. All of this must hold at the same time, the parts about Consul only if it has that:
@@ -298,6 +299,9 @@ public final class Readiness {
                     });
         } catch (ConditionTimeoutException e) {
             throw new NotReadyException(cluster.name(), limit, lastProblems);
+        } catch (TerminalFailureException e) {
+            throw new TerminalFailureException(
+                    e.getMessage() + (lastProblems.isEmpty() ? "" : ": " + String.join("; ", lastProblems)));
         }
     }
 

@@ -11,8 +11,12 @@ import io.nonet.observe.Timeline;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /**
  * Runs a scenario as steps, checks and measurements, and records each of them on the run's timeline.
@@ -38,6 +42,13 @@ public final class Story {
         String message = failure.getMessage();
         if (message == null || message.isBlank()) {
             return failure.getClass().getName();
+        }
+        if (failure instanceof TimeoutException) {
+            // JUnit's @Timeout keeps what its interrupt has caused.
+            return Stream.of(failure.getSuppressed())
+                    .filter(TerminalFailureException.class::isInstance)
+                    .map(wait -> ": " + wait.getMessage())
+                    .collect(Collectors.joining("", message.strip(), ""));
         }
         return failure instanceof ConditionTimeoutException timeout
                 ? AwaitilityMessage.reworded(timeout).orElseGet(message::strip)

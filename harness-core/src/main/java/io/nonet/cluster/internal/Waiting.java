@@ -12,8 +12,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionEvaluationListener;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.EvaluatedCondition;
+import org.awaitility.core.IgnoredException;
 import org.awaitility.core.TerminalFailureException;
 
 /** Begins all of Nonet's waits, so that each ends at an interrupt, such as that of JUnit's {@code @Timeout}. Awaitility itself goes on. */
@@ -22,20 +27,26 @@ public final class Waiting {
 
     /**
      * A wait that checks at once, and then every 100 ms. If the waiting thread is interrupted, it throws a {@link TerminalFailureException},
-     * even during a check, and the thread stays interrupted.
+     * even during a check, and the thread stays interrupted. The message has the last value, if the condition has any.
      *
      * @param alias what is awaited
      */
     public static ConditionFactory await(String alias) {
-        String interrupted = "interrupted while waiting for " + alias;
+        LastCheck last = new LastCheck(alias);
         return Awaitility.await(alias)
                 .pollDelay(Duration.ZERO)
                 // Awaitility's default, which the user's tests may have changed.
                 .pollInterval(Duration.ofMillis(100))
                 // They may be those of the user's application.
                 .dontCatchUncaughtExceptions()
-                .pollExecutorService(new Checks(interrupted))
-                .failFast(interrupted, () -> Thread.currentThread().isInterrupted());
+                .conditionEvaluationListener(last)
+                .pollExecutorService(new Checks(last))
+                .failFast(() -> {
+                    if (Thread.currentThread().isInterrupted()) {
+                        throw last.interrupted();
+                    }
+                    return false;
+                });
     }
 
     /** Does work that must not be left half done, such as a removal. It runs on another thread, which no interrupt reaches. */
@@ -61,13 +72,52 @@ public final class Waiting {
         return thread;
     }
 
+    /** Remembers what the last check of a wait has seen. Awaitility tells that only at a time-out of its own. */
+    private static final class LastCheck implements ConditionEvaluationListener<Object> {
+        private static final Pattern OF_AN_ASSERTION = Pattern.compile(
+                "(?i)^assertion condition defined as a \\w+ expression in \\S+ (that uses (\\S+, )*\\S+ )?");
+
+        private final String alias;
+        private volatile Supplier<String> seen = () -> "";
+
+        LastCheck(String alias) {
+            this.alias = alias;
+        }
+
+        @Override
+        public void conditionEvaluated(EvaluatedCondition<Object> check) {
+            Object value = check.getValue();
+            Matcher assertion = OF_AN_ASSERTION.matcher(String.valueOf(check.getDescription()));
+            if (value != null && !(value instanceof Boolean)) {
+                seen = () -> "; the last value was " + value;
+            } else if (assertion.find()) {
+                seen = () ->
+                        "; the last check said: " + assertion.replaceFirst("").strip();
+            } else {
+                seen = () -> "";
+            }
+        }
+
+        @Override
+        public void exceptionIgnored(IgnoredException ignored) {
+            // The interrupt itself ends the check that is under way.
+            if (!Thread.currentThread().isInterrupted()) {
+                seen = () -> "; the last check said: " + ignored.getThrowable().getMessage();
+            }
+        }
+
+        TerminalFailureException interrupted() {
+            return new TerminalFailureException("interrupted while waiting for " + alias + seen.get());
+        }
+    }
+
     /** Runs the checks of one wait, on a thread that ends soon after the last. */
     private static final class Checks extends ThreadPoolExecutor {
-        private final String interrupted;
+        private final LastCheck last;
 
-        Checks(String interrupted) {
+        Checks(LastCheck last) {
             super(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), Waiting::daemon);
-            this.interrupted = interrupted;
+            this.last = last;
         }
 
         @Override
@@ -94,7 +144,7 @@ public final class Waiting {
                 private TerminalFailureException giveUp() {
                     cancel(true);
                     Thread.currentThread().interrupt();
-                    return new TerminalFailureException(interrupted);
+                    return last.interrupted();
                 }
             };
         }
