@@ -13,6 +13,7 @@
 !{var end = run.endNanos();}
 !{var narrative = Narrative.ofPage(run);}
 !{var failures = Survival.otherFailures(run);}
+!{var taskFiles = run.taskFiles();}
 <!DOCTYPE html>
 <html lang="en">
 <head>
@@ -66,6 +67,7 @@
 <nav aria-label="Sections">
 @if(!run.diagnosis().problems().isEmpty())<a href="#problems">Problems</a>@endif
 @if(!failures.isEmpty())<a href="#failures">Failures</a>@endif
+@if(!taskFiles.isEmpty())<a href="#tasks">Tasks</a>@endif
 <a href="#timeline">Timeline</a> <a href="#clients">Clients</a> @if(!run.commands().isEmpty())<a href="#commands">Commands</a> @endif<a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
 </nav>
 <main>
@@ -86,6 +88,20 @@
 @if(run.leftOut().failures() > 0)
 <p class="note">${run.leftOut().failures()} more are in run.json beside this page.</p>
 @endif
+</section>
+@endif
+@if(!taskFiles.isEmpty())
+<section id="tasks" aria-labelledby="h-tasks">
+<h2 id="h-tasks">Tasks</h2>
+<ul class="tasks">
+@for(var folder : taskFiles.entrySet())
+<li>@if(folder.getKey().isEmpty())The cluster:@else<code>${folder.getKey()}</code>@endif
+@for(var file : folder.getValue())
+<a href="${file}">${file.substring(file.lastIndexOf('/') + 1, file.length() - ".txt".length())}</a>
+@endfor
+</li>
+@endfor
+</ul>
 </section>
 @endif
 <section id="timeline" aria-labelledby="h-timeline">

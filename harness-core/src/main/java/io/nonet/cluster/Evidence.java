@@ -1,10 +1,14 @@
 package io.nonet.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.client.nomad.Allocation;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.RunFolder;
+import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -23,8 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Saves logs and state of all nodes in the run's folder, to explain a failure: agents' logs, what each agent sees, configuration
- * without secrets, packet filter rules and Toxiproxy links. If a node does not answer, its files say so; the others are still saved.
+ * What explains a failure, without secrets. Of the tasks: the end of their output, their events, failed placements and failing checks. Of
+ * the nodes: agents' logs, what each agent sees, configuration, packet filter rules and Toxiproxy links. It needs no leader. If a node does
+ * not answer, the files say so; the others are still saved.
  */
 public final class Evidence {
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -36,9 +41,55 @@ public final class Evidence {
     private static final String NOMAD = NodeFiles.NOMAD;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private Evidence() {}
+    private final Cluster cluster;
+    private final List<String> summary;
+    private final Map<String, String> taskFiles;
 
+    private Evidence(Cluster cluster, List<String> summary, Map<String, String> taskFiles) {
+        this.cluster = cluster;
+        this.summary = summary;
+        this.taskFiles = taskFiles;
+    }
+
+    /** Reads the state of the cluster and the output of its tasks now. What cannot be read within some seconds is named instead. */
+    public static Evidence of(Cluster cluster) {
+        Timeline timeline = cluster.timeline();
+        List<String> faults = RecentFaults.of(timeline.snapshot(), activeFaults(cluster), timeline.nanos());
+        ClusterState state = StateReader.read(cluster);
+        Redaction redaction = timeline.redaction().and(cluster.directory().secrets());
+        List<Allocation> worst = state.worstFirst().stream()
+                .limit(TaskFolder.MOST_ALLOCATIONS)
+                .map(ClusterState.Scoped::value)
+                .toList();
+        TaskLogs logs = state.listsAllocations()
+                ? TaskLogs.read(cluster, worst, redaction)
+                : TaskLogs.readAll(cluster, redaction);
+        List<String> summary = StateSummary.of(faults, state, logs, redaction);
+        return new Evidence(cluster, summary, TaskFolder.of(summary, state, logs, redaction));
+    }
+
+    private static List<RecordedFault> activeFaults(Cluster cluster) {
+        try {
+            return cluster.directory().readFaults();
+        } catch (EnvironmentUnusableException e) {
+            // The timeline has those of this run.
+            return List.of();
+        }
+    }
+
+    /** What was wrong in the cluster, or that nothing was, in a few lines that are safe to print. The words may change in any release. */
+    public List<String> summary() {
+        return summary;
+    }
+
+    /** Reads and saves everything. */
     public static void collect(Cluster cluster, RunFolder folder) {
+        of(cluster).save(folder);
+    }
+
+    /** Saves what was read in {@code tasks/}, and in {@code nodes/} the logs and state that the nodes have now. */
+    public void save(RunFolder folder) {
+        taskFiles.forEach((path, text) -> folder.attach(path, text.getBytes(UTF_8)));
         Parallel.forEach(
                 cluster.topology().nodes(),
                 node -> collect(

@@ -112,7 +112,8 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
                 clusters.prepareImage(request),
                 "# run the tests that use the NonetCluster of " + owner.getName(),
                 clock);
-        Running started = new Running(new TestRun(record, request.keep()), use, SeenTests.open());
+        TestRun run = new TestRun(record, request.keep());
+        Running started = new Running(run, use, SeenTests.open(run::explain));
         started.run().reportAtExit(started.tests()::failures);
         try {
             record.timeline().addListener(new TestLog());

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -53,8 +54,9 @@ import org.junit.jupiter.api.extension.TestWatcher;
  *       cluster is replaced with a new one, which is logged and recorded.
  *   <li><b>Set-up for a class:</b> if a {@code @BeforeAll} method takes one of these parameters, the cluster is reset before that, and
  *       not between the tests of the class. The same holds for a constructor that runs once for the class.
- *   <li><b>Records:</b> each test has a run folder with its {@code run.json}. Unless the test passes, the nodes' logs and state are
- *       saved there, too, with {@code report.html}. The launch of a shared cluster is recorded with the first test that used it.
+ *   <li><b>Records:</b> each test has a run folder with its {@code run.json}. Unless the test passes, the nodes' logs and state and the
+ *       tasks' output are saved there, too, with {@code report.html}, and the log and the exception say what the cluster was doing.
+ *       The launch of a shared cluster is recorded with the first test that used it.
  *   <li><b>Failures:</b> without a container engine all tests fail at once, for the same reason; none is skipped.
  * </ul>
  *
@@ -79,7 +81,12 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * </ul>
  */
 public final class NonetExtension
-        implements BeforeEachCallback, AfterAllCallback, TestWatcher, InvocationInterceptor, ParameterResolver {
+        implements BeforeEachCallback,
+                AfterTestExecutionCallback,
+                AfterAllCallback,
+                TestWatcher,
+                InvocationInterceptor,
+                ParameterResolver {
     /** The types of parameters that tests may have, and where their values come from. */
     private static final Map<Class<?>, Function<TestSession, Object>> PARAMETERS = Map.of(
             Cluster.class, session -> session.run.cluster(),
@@ -110,6 +117,13 @@ public final class NonetExtension
     @Override
     public void beforeEach(ExtensionContext context) {
         sessions.start(context);
+    }
+
+    /** Reads the cluster of a test that has failed, before {@code @AfterEach} can remove the cause. */
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        context.getExecutionException()
+                .ifPresent(failure -> sessions.of(context).run.explain(failure));
     }
 
     @Override

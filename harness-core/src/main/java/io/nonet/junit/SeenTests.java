@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -31,11 +32,18 @@ final class SeenTests implements AutoCloseable {
     /** Including others that ran in parallel. */
     private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
 
+    private final Consumer<Throwable> onFailure;
+
+    private SeenTests(Consumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
+    }
+
     /** @param failure empty if it has passed */
     private record Ended(String id, Optional<TestFailure> failure) {}
 
-    static SeenTests open() {
-        SeenTests tests = new SeenTests();
+    /** @param onFailure is called as soon as one of its tests has ended with an exception, perhaps twice */
+    static SeenTests open(Consumer<Throwable> onFailure) {
+        SeenTests tests = new SeenTests(onFailure);
         OPEN.add(tests);
         return tests;
     }
@@ -67,13 +75,20 @@ final class SeenTests implements AutoCloseable {
     void add(String id, Optional<TestFailure> failure) {
         if (!ShutdownHook.isProcessEnding()) {
             ended.add(new Ended(id, failure));
+            if (isUser(id)) {
+                failure.map(TestFailure::thrown).ifPresent(onFailure);
+            }
         }
+    }
+
+    private boolean isUser(String id) {
+        return users.isEmpty() || users.stream().anyMatch(id::startsWith);
     }
 
     /** Those of a run that ends now; empty only if its tests were seen to pass. */
     List<TestFailure> failures() {
         List<Optional<TestFailure>> results = ended.stream()
-                .filter(test -> users.isEmpty() || users.stream().anyMatch(test.id()::startsWith))
+                .filter(test -> isUser(test.id()))
                 .map(Ended::failure)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (ShutdownHook.isProcessEnding() && RUNNING_PLANS.get() > 0) {

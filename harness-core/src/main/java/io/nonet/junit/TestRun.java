@@ -15,8 +15,11 @@ import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,6 +40,12 @@ final class TestRun implements LaunchFailure {
 
     private final RunRecord record;
     private final Keep keepPolicy;
+
+    /** What the cluster was doing at each failure. */
+    private final Map<Throwable, String> summaries = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** That of the first failure. The test's clean-up may remove its jobs before the run ends. */
+    private volatile @Nullable Evidence atFailure;
 
     private volatile @Nullable Cluster cluster;
     private volatile Runnable giveBack = () -> {};
@@ -102,8 +111,39 @@ final class TestRun implements LaunchFailure {
         if (keepPolicy != Keep.NEVER) {
             hasEvidence = true;
             folder().keep();
-            Evidence.collect(source, folder());
+            Evidence known = atFailure;
+            (known == null ? Evidence.of(source) : known).save(folder());
         }
+    }
+
+    /** Reads what the cluster is doing now, for the log and the saved files, and adds it to the exception. Safe to repeat. */
+    void explain(Throwable failure) {
+        if (cluster == null
+                || isGivenBack
+                || TestFailure.isAbort(failure)
+                || ShutdownHook.isProcessEnding()
+                || summaries.containsKey(failure)) {
+            return;
+        }
+        try {
+            Evidence evidence = Evidence.of(cluster());
+            if (atFailure == null) {
+                atFailure = evidence;
+            }
+            String summary = "The cluster after the failure:\n    " + String.join("\n    ", evidence.summary());
+            summaries.put(failure, summary);
+            failure.addSuppressed(new ClusterSummary(summary));
+        } catch (RuntimeException e) {
+            // It must not hide the test's own.
+            summaries.put(failure, "Cannot read the state of the cluster: " + e);
+        }
+    }
+
+    /** To follow a failure in the log; empty if the cluster was not read. */
+    private String summaryOf(@Nullable Throwable failure) {
+        return Optional.ofNullable(summaries.get(failure))
+                .map(summary -> "\n  " + summary)
+                .orElse("");
     }
 
     /**
@@ -145,14 +185,23 @@ final class TestRun implements LaunchFailure {
             return;
         }
         isRecorded = true;
+        Throwable worst = worst(failures.stream().map(TestFailure::thrown));
         try {
             failures.stream()
                     .filter(failure -> !(failure.thrown() instanceof NotPassed))
                     .forEach(failure ->
                             timeline().record(failure.observation(timeline().redaction())));
         } finally {
-            recordEnd(worst(failures.stream().map(TestFailure::thrown)));
+            recordEnd(worst);
         }
+        failures.stream()
+                .filter(other -> !other.thrown().equals(worst) && summaries.containsKey(other.thrown()))
+                .distinct()
+                .forEach(other -> LOG.warn(
+                        "{} has failed, too: {}{}",
+                        other.test(),
+                        timeline().redaction().apply(Story.reason(other.thrown())),
+                        summaryOf(other.thrown())));
         if (!failures.stream().allMatch(TestFailure::isAborted)) {
             TestLog.showPage(folder());
         }
@@ -227,10 +276,11 @@ final class TestRun implements LaunchFailure {
         record.finish(result.verdict(), result.reason());
         if (needsExplaining) {
             LOG.warn(
-                    "{} in {}: {}\n  Repeat it with: {}",
+                    "{} in {}: {}{}\n  Repeat it with: {}",
                     result.verdict(),
                     folder().path(),
                     timeline().redaction().apply(result.reason()),
+                    summaryOf(failure),
                     record.command());
         }
         if (needsExplaining || keep()) {

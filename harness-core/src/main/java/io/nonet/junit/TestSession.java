@@ -43,6 +43,7 @@ final class TestSession implements AutoCloseable {
     }
 
     void failed(ExtensionContext test, Throwable failure) {
+        run.explain(failure);
         results.add(Optional.of(new TestFailure(test.getDisplayName(), context.getRequiredTestClass(), failure)));
     }
 

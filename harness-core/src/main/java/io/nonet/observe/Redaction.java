@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,10 @@ public final class Redaction {
             "-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY-----.*?(?:-----END [A-Z0-9 ]{0,40}PRIVATE KEY-----|\\z)",
             Pattern.DOTALL);
 
+    /** What is left of a key whose first line was cut off. */
+    private static final Pattern END_OF_KEY = Pattern.compile("-----END [A-Z0-9 ]{0,40}PRIVATE KEY-----");
+
+    private static final String KEY_MARK = "[redacted private key]";
     private static final String MARK = "[redacted]";
 
     /** Where a text was shortened. */
@@ -36,6 +41,9 @@ public final class Redaction {
 
     /** Fewer characters before a cut are likely to be those of another word. */
     private static final int SHORTEST_BEGINNING = 8;
+
+    /** Fewer characters after a cut give nothing away. */
+    private static final int SHORTEST_END = 3;
 
     /** The parts of observations that have only Nonet's own names, by which reports find things. */
     private static final Set<String> OWN_NAMES = Set.of("node", "disturbance");
@@ -64,14 +72,40 @@ public final class Redaction {
 
     /** Replaces each secret in the text with {@code [redacted]}, and the beginning of one where the text was cut off. Safe to repeat. */
     public String apply(String text) {
-        String rest = PRIVATE_KEY.matcher(text).replaceAll("[redacted private key]");
+        return withoutSecrets(PRIVATE_KEY.matcher(text).replaceAll(KEY_MARK), 0);
+    }
+
+    /** Like {@link #apply}, for the end of a longer text, which may begin in the middle of a secret. */
+    public String applyToEnd(String end) {
+        String rest = PRIVATE_KEY.matcher(end).replaceAll(KEY_MARK);
+        Matcher key = END_OF_KEY.matcher(rest);
+        if (key.find()) {
+            return withoutSecrets(KEY_MARK + rest.substring(key.end()), 0);
+        }
+        int hidden = 0;
+        for (String secret : secrets) {
+            for (int length = secret.length() - 1; length >= SHORTEST_END && length > hidden; length--) {
+                if (rest.regionMatches(0, secret, secret.length() - length, length)) {
+                    hidden = length;
+                }
+            }
+        }
+        return withoutSecrets(rest, hidden);
+    }
+
+    /** @param hidden how many characters at the start are removed in any case */
+    private String withoutSecrets(String rest, int hidden) {
         if (secrets.isEmpty()) {
             return rest;
         }
         StringBuilder redacted = new StringBuilder();
         int done = 0;
         // Secrets may overlap, so all are found before any is replaced.
-        for (Map.Entry<Integer, Integer> found : find(rest).entrySet()) {
+        SortedMap<Integer, Integer> ends = find(rest);
+        if (hidden > 0) {
+            ends.merge(0, hidden, Math::max);
+        }
+        for (Map.Entry<Integer, Integer> found : ends.entrySet()) {
             if (found.getKey() >= done) {
                 redacted.append(rest, done, found.getKey()).append(MARK);
             }

@@ -24,6 +24,16 @@ class RedactionTest {
     }
 
     @Test
+    void removesWhatACutHasLeftAtTheStartOfAText() {
+        Redaction redaction = Redaction.of(List.of("first-shared", "red-second"));
+
+        assertThat(redaction.applyToEnd("shared-second b")).isEqualTo("[redacted] b");
+        assertThat(redaction.applyToEnd("a shared b")).isEqualTo("a shared b");
+        assertThat(redaction.applyToEnd("AAAA\n-----END EC PRIVATE KEY-----\nfirst-shared"))
+                .isEqualTo("[redacted private key]\n[redacted]");
+    }
+
+    @Test
     void isSafeToRepeat() {
         Redaction redaction = Redaction.of(List.of("acted", "hunter2"));
         assertThat(redaction.apply(redaction.apply("hunter2 acted"))).isEqualTo("[redacted] [redacted]");

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -311,7 +312,8 @@ public final class RunReader {
                         faultsLeftOut.size(),
                         historiesLeftOut,
                         log.size() - entries.size()),
-                attachments,
+                Stream.concat(TaskFiles.list(runFile).stream(), attachments.stream())
+                        .toList(),
                 differences,
                 work.commands(),
                 diagnosis());

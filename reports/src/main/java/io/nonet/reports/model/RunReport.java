@@ -3,6 +3,7 @@ package io.nonet.reports.model;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import io.nonet.observe.Bound;
 import io.nonet.observe.Diagnosis;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Everything that a report says about a run.
@@ -112,6 +114,20 @@ public record RunReport(
                 List.of(),
                 List.of(),
                 Diagnosis.NONE);
+    }
+
+    /**
+     * The attachments about tasks, by their folders below {@code tasks/}. Those about the whole cluster come first, with an empty name. Then
+     * each allocation has a folder, the worst first.
+     */
+    public Map<String, List<String>> taskFiles() {
+        return attachments.stream()
+                .filter(file -> file.startsWith(TaskFiles.FOLDER))
+                .sorted(Comparator.comparing(file -> !file.equals(TaskFiles.FOLDER + "overview.txt")))
+                .collect(groupingBy(
+                        file -> file.substring(TaskFiles.FOLDER.length()).replaceFirst("/?[^/]*$", ""),
+                        TreeMap::new,
+                        toList()));
     }
 
     /** Counts the verdicts of several runs, such as {@code 2 failed, 40 passed}; {@code no run} if there is none. */

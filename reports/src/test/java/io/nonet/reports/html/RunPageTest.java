@@ -24,7 +24,9 @@ import io.nonet.reports.ReportFormat;
 import io.nonet.reports.TestingRun;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.Words;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +52,19 @@ class RunPageTest {
         assertThat(page).contains("class=\"op o-info in-window\"");
         // In an attribute only its end could do harm, and that is a quote.
         assertThat(page).contains("&lt;img src=x onerror=alert(2)&gt; \"", "&lt;img src=x onerror=alert(2)> &#34;");
+    }
+
+    @Test
+    void linksTheFilesOfTasksBeforeTheTimelineAndNoOthers() throws IOException {
+        Path allocation = Files.createDirectories(folder.resolve("tasks/01-shop"));
+        for (String name : List.of("web.stderr.txt", "../overview.txt", "page.html", "\"><script>.txt")) {
+            Files.writeString(allocation.resolve(name), "<script>alert(1)</script>");
+        }
+
+        assertThat(page(new TestingRun()))
+                .containsSubsequence(
+                        "href=\"tasks/overview.txt\"", "href=\"tasks/01-shop/web.stderr.txt\"", "id=\"timeline\"")
+                .doesNotContain("page.html", "script>.txt", "script&gt;.txt", "alert(1)");
     }
 
     @Test
