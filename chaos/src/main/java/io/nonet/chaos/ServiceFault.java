@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A fault of the calls to a job's service, in Consul or Nomad. It follows instances and callers that move.
+ * A fault of the calls to a service in Consul or Nomad: a job's, one that is registered at an agent, or one that a test has {@linkplain
+ * io.nonet.cluster.Cluster#expose(String, int) exposed}. It follows instances and callers that move among the Nomad clients.
  *
  * <pre>{@code
  * try (Injection slow = chaos.inject(ServiceFault.between("web", "db", new Effect.Latency(ofMillis(300), ZERO)))) {

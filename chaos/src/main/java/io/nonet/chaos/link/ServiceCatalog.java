@@ -7,6 +7,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.Patience;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -47,6 +48,15 @@ public record ServiceCatalog(Cluster cluster) {
                                                         .instances(service))
                                                 .stream())
                                 .map(one -> one.address() + ":" + one.port()))
+                .toList();
+    }
+
+    /** Those of the {@link #instances} that a test has exposed. They are on no node. */
+    List<String> exposed(String service) {
+        return namesInConsul(service)
+                .flatMap(name -> consul(client -> client.catalog().service(name)).stream())
+                .filter(one -> one.serviceMeta().containsKey(Gateways.META))
+                .map(one -> one.effectiveAddress() + ":" + one.servicePort())
                 .toList();
     }
 

@@ -10,9 +10,11 @@ import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What one fault does to the traffic of tasks, as orders to {@link TaskTraffic}, and the calls that show it. For this module only. */
@@ -30,13 +32,46 @@ public final class TaskOrder {
     private final TaskProbe probe;
     private final BiFunction<Machine, String, ObjectNode> orders;
 
-    /** The callers that are no clients. They have no rules, but make calls of the proof. */
-    private final List<Machine> outsiders;
+    /** The nodes that are no clients, and make calls of the proof. */
+    private final List<Outsider> outsiders;
+
+    /**
+     * A node without tasks, which may have no agent that lists the instances. So it gets those of this moment.
+     *
+     * @param hit the calls that no client sees, and so need rules here: those to its own instances, and its own to exposed services
+     * @param probed its calls that show the fault
+     */
+    private record Outsider(Machine machine, ArrayNode hit, ArrayNode probed) {
+        Outsider(Machine machine) {
+            this(machine, Json.object().arrayNode(), Json.object().arrayNode());
+        }
+
+        /** Takes its part of a call from a node, or from all. */
+        void add(ObjectNode call, String caller, List<String> instances, List<String> exposed) {
+            boolean isNamed = caller.equals(machine.node().name());
+            List<String> unseen = instances.stream()
+                    .filter(instance -> instance.startsWith(machine.address() + ":")
+                            || (exposed.contains(instance) && (isNamed || caller.equals(ANYONE))))
+                    .toList();
+            add(hit, call, unseen, List.of());
+            add(probed, call, unseen, isNamed ? instances : List.of());
+        }
+
+        private static void add(ArrayNode calls, ObjectNode call, List<String> fixed, List<String> known) {
+            if (!fixed.isEmpty() || !known.isEmpty()) {
+                ObjectNode own = call.deepCopy();
+                own.putObject("to");
+                fixed.forEach(own.putArray("fixed")::add);
+                known.forEach(own.putArray("known")::add);
+                calls.add(own);
+            }
+        }
+    }
 
     private TaskOrder(
             TaskTraffic traffic,
             TaskProbe probe,
-            List<Machine> outsiders,
+            List<Outsider> outsiders,
             BiFunction<Machine, String, ObjectNode> orders) {
         this.traffic = traffic;
         this.probe = probe;
@@ -53,22 +88,26 @@ public final class TaskOrder {
         TaskTraffic traffic = new TaskTraffic(cluster);
         Map<String, ObjectNode> sides = new HashMap<>();
         ArrayNode calls = Json.object().arrayNode();
+        List<Outsider> outsiders = cluster.machines().stream()
+                .filter(machine -> !machine.node().is(Role.NOMAD_CLIENT))
+                .map(Outsider::new)
+                .toList();
         for (Way way : ways) {
             ObjectNode call = calls.addObject()
                     .put("name", TaskTraffic.PROXIES + way.from().replaceAll("[^\\w-]", "."));
             call.set("from", sides.computeIfAbsent(way.from(), name -> side(cluster, name)));
             call.set("to", sides.computeIfAbsent(way.to(), name -> side(cluster, name)));
-            if (!way.from().equals(ANYONE) && !way.from().contains(":")) {
-                // A node that is no client may have no agent that lists them.
-                new ServiceCatalog(cluster)
-                        .instances(way.to().substring(SERVICE.length()))
-                        .forEach(call.putArray("known")::add);
+            if (!way.from().contains(":")) {
+                ServiceCatalog catalog = new ServiceCatalog(cluster);
+                String service = way.to().substring(SERVICE.length());
+                List<String> instances = catalog.instances(service);
+                List<String> exposed = catalog.exposed(service);
+                outsiders.forEach(outsider -> outsider.add(call, way.from(), instances, exposed));
+                if (!way.from().equals(ANYONE)) {
+                    instances.forEach(call.putArray("known")::add);
+                }
             }
         }
-        List<Machine> outsiders = cluster.machines().stream()
-                .filter(machine -> !machine.node().is(Role.NOMAD_CLIENT)
-                        && sides.containsKey(machine.node().name()))
-                .toList();
         String action = effect instanceof Effect.Refuse
                 ? "refuse"
                 : effect.cuts() || effect instanceof Effect.Loss ? "drop" : "proxy";
@@ -136,26 +175,35 @@ public final class TaskOrder {
         });
     }
 
-    private List<Machine> callers() {
-        return Stream.concat(traffic.clients().stream(), outsiders.stream()).toList();
+    /** The machines that are up and have a part, each with its order. */
+    private Map<Machine, ObjectNode> orders(String id, Function<Outsider, ArrayNode> part) {
+        Map<Machine, ObjectNode> all = new LinkedHashMap<>();
+        traffic.clients().forEach(client -> all.put(client, orders.apply(client, id)));
+        for (Outsider outsider : outsiders) {
+            if (!part.apply(outsider).isEmpty() && outsider.machine().isUp()) {
+                all.put(outsider.machine(), orders.apply(outsider.machine(), id).set("calls", part.apply(outsider)));
+            }
+        }
+        return all;
     }
 
     public void install() {
-        traffic.install(callers());
+        traffic.install(List.copyOf(orders("", Outsider::probed).keySet()));
     }
 
     public void apply(String id) {
         Parallel.forEach(
-                traffic.clients(),
-                client -> TaskTraffic.run(
-                        client, List.of("apply", id, orders.apply(client, id).toString())));
+                List.copyOf(orders(id, Outsider::hit).entrySet()),
+                order -> TaskTraffic.run(
+                        order.getKey(), List.of("apply", id, order.getValue().toString())));
     }
 
     /** Calls each instance from where its callers are. Returns the calls whose control got through. */
     public List<TaskProbe.Seen> probe(boolean expectsEffect) {
-        return Parallel.map(callers(), machine -> {
-                    List<String> words = new ArrayList<>(
-                            List.of("probe", orders.apply(machine, "").toString()));
+        return Parallel.map(List.copyOf(orders("", Outsider::probed).entrySet()), order -> {
+                    Machine machine = order.getKey();
+                    List<String> words =
+                            new ArrayList<>(List.of("probe", order.getValue().toString()));
                     words.addAll(probe.words(machine.hostSpeed(), expectsEffect));
                     return TaskTraffic.run(machine, words).stream()
                             .flatMap(line -> probe.read(machine.node().name(), line).stream())

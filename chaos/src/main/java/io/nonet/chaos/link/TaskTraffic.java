@@ -51,6 +51,9 @@ public record TaskTraffic(Cluster cluster) {
             nft list counter ip nonet_tasks "$1" >/dev/null 2>&1 || exec echo its rules are gone
             [ ! -e "$0Orders.pm" ] || perl "$0main.pl" check "$1" 2>&1 || echo its scripts fail""";
 
+    /** A node that is no client gets only the orders that concern it. */
+    static final String IF_ORDERED = "grep -qs \"\\\"$1\\\":{\" \"$0state\" || exit 0\n";
+
     /**
      * A call that a task has made to a port of a node.
      *
@@ -61,9 +64,12 @@ public record TaskTraffic(Cluster cluster) {
 
     /** The clients whose machines are up. */
     public List<Machine> clients() {
-        List<Machine> all = cluster.machines().stream()
+        return thoseUp(cluster.machines().stream()
                 .filter(machine -> machine.node().is(Role.NOMAD_CLIENT))
-                .toList();
+                .toList());
+    }
+
+    private static List<Machine> thoseUp(List<Machine> all) {
         return Parallel.byItem(all, Machine::isUp).entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
@@ -132,7 +138,11 @@ public record TaskTraffic(Cluster cluster) {
 
     /** Ends an order. Returns the number of packets of callers that it has met. */
     public long remove(String id) {
-        return Parallel.map(clients(), client -> run(client, List.of("remove", id))).stream()
+        return remove(id, thoseUp(cluster.machines()));
+    }
+
+    private static long remove(String id, List<Machine> machines) {
+        return Parallel.map(machines, machine -> run(machine, List.of("remove", id))).stream()
                 .flatMap(List::stream)
                 .mapToLong(Long::parseLong)
                 .sum();
@@ -140,29 +150,35 @@ public record TaskTraffic(Cluster cluster) {
 
     /** Ends all orders on a machine but these. Returns whether there were others. */
     public static boolean keepOnly(Machine machine, List<String> ids) {
-        return machine.node().is(Role.NOMAD_CLIENT)
-                && !run(machine, Stream.concat(Stream.of("keep"), ids.stream()).toList())
-                        .isEmpty();
+        return !run(machine, Stream.concat(Stream.of("keep"), ids.stream()).toList())
+                .isEmpty();
     }
 
-    /** The first of the clients that {@link #losses} names. */
+    /** The first of the nodes that {@link #losses} names. */
     public Optional<String> lacking(String id) {
         return losses(id).keySet().stream().findFirst();
     }
 
     /**
-     * The clients that are up and do not carry out an order, by name, each with the reason. Such a client lacks the order's rules, has not
+     * The nodes that are up and do not carry out an order, by name, each with the reason. Such a node lacks the order's rules, has not
      * followed the tasks for the last 10 s (longer on a slow host), or was once that late with a change of its rules.
      */
     public Map<String, String> losses(String id) {
         Map<String, String> losses = new LinkedHashMap<>();
         Parallel.byItem(
-                        clients(),
-                        client -> client.run(
-                                LIMIT, "cannot check the rules for its tasks", List.of("sh", "-c", CHECK, FOLDER, id)))
-                .forEach((client, output) -> output.lines()
+                        thoseUp(cluster.machines()),
+                        machine -> machine.run(
+                                LIMIT,
+                                "cannot check the rules for its tasks",
+                                List.of(
+                                        "sh",
+                                        "-c",
+                                        machine.node().is(Role.NOMAD_CLIENT) ? CHECK : IF_ORDERED + CHECK,
+                                        FOLDER,
+                                        id)))
+                .forEach((machine, output) -> output.lines()
                         .findFirst()
-                        .ifPresent(reason -> losses.put(client.node().name(), reason)));
+                        .ifPresent(reason -> losses.put(machine.node().name(), reason)));
         return losses;
     }
 
@@ -182,7 +198,7 @@ public record TaskTraffic(Cluster cluster) {
                     .map(words -> new Call(words[0], words[1]))
                     .toList();
         } finally {
-            remove(WATCH);
+            remove(WATCH, clients());
         }
     }
 }

@@ -12,13 +12,14 @@ sub urls {
     return sort keys %urls;
 }
 
-# [ALLOCATION, ADDRESS, PORT] for each entry of an agent's list; nothing if the text is no list.
+# [ALLOCATION, ADDRESS, PORT, whether a test has exposed it] for each entry of an agent's list; nothing if the text is no list.
 sub listed {
     my ($text) = @_;
     my $list = eval { decode_json($text) // [] };
     return unless ref $list eq 'ARRAY';
     return [map {
-        [(($_->{AllocID} // $_->{ServiceID} // $_->{ID}) =~ /($Tasks::ID)/)[0] // '', $_->{ServiceAddress} || $_->{Address} || '', $_->{ServicePort} // $_->{Port}]
+        [(($_->{AllocID} // $_->{ServiceID} // $_->{ID}) =~ /($Tasks::ID)/)[0] // '', $_->{ServiceAddress} || $_->{Address} || '', $_->{ServicePort} // $_->{Port},
+            ($_->{ServiceMeta} // {})->{'nonet-exposed'} ? 1 : 0]
     } @$list];
 }
 
@@ -34,7 +35,13 @@ sub resolve {
         my %callers = map { $_ => 1 } @{ $call->{callers} // [] }, map { $_->[0] } @{ $listed{from} };
         $call->{callers} = [sort grep { $tasks->{$_} } keys %callers];
         my $seen = $call->{seen} //= { map { $_ => $now } grep { $nodes{s/:.*//r} } @{ $call->{known} // [] } };
-        $seen->{"$_->[1]:$_->[2]"} = $now for grep { $nodes{ $_->[1] } && $_->[2] } @{ $listed{to} };
+        # A node that is no client asks no agent, and has "fixed" instances.
+        for my $instance (grep { ($nodes{ $_->[1] } || $_->[3]) && $_->[2] } @{ $listed{to} }, map { ['', split(/:/), 1] } @{ $call->{fixed} // [] }) {
+            my ($allocation, $address, $port) = @$instance;
+            $seen->{"$address:$port"} = $now;
+            # The check of a service that is registered at an agent often calls localhost.
+            $seen->{"$Rules::LOOPBACK:$port"} = $now if !$allocation && !$call->{from}{urls} && $address eq $order->{self};
+        }
         # An instance answers for its shutdown_delay after it has left the list.
         $call->{instances} = [sort grep { $now - $seen->{$_} < 30 } keys %$seen];
     }

@@ -1,10 +1,11 @@
 # Writes the packet filter's table for the traffic of tasks. It acts on the caller's node, after connection tracking and before ports
-# are mapped; for a caller that is no client, on the node of the instance.
+# are mapped; for a caller that is no client, on the node of the instance, unless that is an exposed service, which has no node.
 package Rules;
 use strict;
 use warnings;
 
 our $TABLE = 'ip nonet_tasks';
+our $LOOPBACK = '127.0.0.1';
 # Values of the field DSCP that are meant for local use. A probe is hit but not counted; its control is not hit.
 our ($PROBE, $CONTROL) = (59, 63);
 # Marks of connections that are not a local task's. A check is what the node itself sends to its own address.
@@ -83,7 +84,12 @@ sub table {
     my (@filter, @redirect);
     add($_, $orders->{$_}, $proxies, \@filter, \@redirect) for @ids;
     my ($arriving, $leaving) = marking($any, $tasks);
-    my $entry = "ct original ip daddr != $any->{subnet} return; ip dscp $CONTROL ct mark set $EXEMPT; ct mark $EXEMPT return";
+    my $scope = $any->{subnet};
+    if (grep { /^\Q$LOOPBACK:/ } map { @{ $_->{instances} } } map { @{ $_->{calls} } } values %$orders) {
+        $scope = set($scope, $LOOPBACK);
+        splice @$leaving, 1, 0, "ct mark 0 ip daddr $LOOPBACK ct mark set $CHECK";
+    }
+    my $entry = "ct original ip daddr != $scope return; ip dscp $CONTROL ct mark set $EXEMPT; ct mark $EXEMPT return";
     local $" = "\n";
     return <<~END;
         table $TABLE

@@ -142,7 +142,8 @@ sub probe {
         my %places = places($order, $call, $tasks);
         for my $place (keys %places) {
             for my $instance (@{ $call->{instances} }) {
-                next if $place eq 'node' && $order->{sparesChecks} && $instance =~ /^\Q$order->{self}:/;
+                next if $place eq 'node' && $order->{sparesChecks} && $instance =~ /^(\Q$order->{self}\E|\Q$Rules::LOOPBACK\E):/;
+                next if $place =~ /^bridge/ && $instance =~ /^\Q$Rules::LOOPBACK:/;
                 open my $output, '-|', @{ $places{$place} }, $^X, "$Bin/call.pl", $Rules::PROBE, $Rules::CONTROL, @words, $instance or die "call.pl: $!\n";
                 push @running, [$place, $output];
             }

@@ -1,0 +1,33 @@
+package io.nonet.cluster.internal;
+
+import io.nonet.topology.Topology;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Gives a cluster's network addresses of which one TCP port leads back to this process. A provider that can do so implements this in its
+ * provisioner of nodes. A gateway ends with this process, and with the cluster.
+ */
+public interface Gateways {
+    /** The key in the metadata of a Consul service whose address is a gateway. */
+    String META = "nonet-exposed";
+
+    /** Where a gateway's connections go. */
+    interface Target {
+        Socket connect() throws IOException;
+    }
+
+    /** @param address on the cluster's network */
+    record Gateway(String address, BooleanSupplier isOpen) {}
+
+    /**
+     * Opens a gateway, and returns once the nodes can connect to it, also offline. So can nodes that come later.
+     *
+     * @throws IllegalArgumentException if another process has one of this name
+     */
+    Gateway openGateway(Topology topology, String name, int port, Target target);
+
+    /** Removes all gateways of a cluster, also those of other processes. */
+    void removeGateways(Topology topology);
+}
