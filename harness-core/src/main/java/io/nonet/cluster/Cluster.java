@@ -14,6 +14,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.TokenNames;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.ContainerState;
 
 /**
  * A cluster: its machines, and API clients for all its agents. Machines may be off; after {@link ClusterLauncher#open} some may be missing.
@@ -46,6 +48,7 @@ public final class Cluster implements AutoCloseable {
     private final Runnable onClose;
     private final Operations operations = new Operations(this);
     private final AgentReports reports = new AgentReports(this);
+    private final Exposures exposures = new Exposures(this);
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
     private volatile @Nullable IncompleteAnswer lastIncomplete;
     private @Nullable MutualTls tls;
@@ -436,6 +439,56 @@ public final class Cluster implements AutoCloseable {
      */
     public void drain(NodeSpec client) {
         new ClientDrain(this, client).run();
+    }
+
+    /**
+     * Makes a running container of Testcontainers a service in Consul, on the only port that it exposes. After {@code expose("db",
+     * postgres)}, jobs reach {@code db.service.consul:5432}, templates list it, and a {@code ServiceFault} can slow or cut it. This also
+     * holds in an offline cluster, and makes nothing else reachable.
+     *
+     * <p>The service has no health check. Its TCP connections pass through this process. It lasts until the cluster is reset or removed,
+     * which leaves the container running. Safe to repeat with the same arguments.
+     *
+     * @param name the service's name, such as {@code db}
+     * @return the service's address on the cluster's network
+     * @throws IllegalArgumentException if the name is invalid or in use, the container does not run, it exposes no port or several, or
+     *     nothing listens there
+     * @throws EnvironmentUnusableException if the cluster has no Consul, or does not run on Docker
+     */
+    public InetSocketAddress expose(String name, ContainerState container) {
+        var target = ExposedTarget.ContainerPort.of(name, container);
+        return exposures.expose(name, target, target.port());
+    }
+
+    /**
+     * Like {@link #expose(String, ContainerState)}, for one of the container's exposed ports.
+     *
+     * @param port as in {@code withExposedPorts}, not the mapped one. Jobs use the same number
+     */
+    public InetSocketAddress expose(String name, ContainerState container, int port) {
+        return exposures.expose(name, new ExposedTarget.ContainerPort(name, container, port), port);
+    }
+
+    /**
+     * Like {@link #expose(String, ContainerState)}, for a server that listens on this host's loopback interface, such as WireMock in the
+     * test's JVM. Jobs use the same port.
+     */
+    public InetSocketAddress expose(String name, int hostPort) {
+        return expose(name, hostPort, hostPort);
+    }
+
+    /**
+     * Like {@link #expose(String, int)}, for jobs that have a port written in them: after {@code expose("payments", wireMock.port(), 80)}
+     * they reach {@code http://payments.service.consul}. Several services may have the same {@code servicePort}.
+     */
+    public InetSocketAddress expose(String name, int hostPort, int servicePort) {
+        var target = new ExposedTarget.HostPort(name, hostPort);
+        ExposedTarget.requirePort(name, servicePort);
+        return exposures.expose(name, target, servicePort);
+    }
+
+    Exposures exposures() {
+        return exposures;
     }
 
     /** Runs commands on a node, as steps of the run. */

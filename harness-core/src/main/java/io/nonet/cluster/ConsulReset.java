@@ -34,8 +34,10 @@ record ConsulReset(Cluster cluster) {
             found.add("Consul's session " + session.id() + " (" + session.name() + ")");
             consul.sessions().destroy(session.id());
         });
-        consul.catalog().nodes().stream()
-                .map(CatalogNode::name)
+        List<String> nodes =
+                consul.catalog().nodes().stream().map(CatalogNode::name).toList();
+        cluster.exposures().removeAll(nodes);
+        nodes.stream()
                 .filter(node -> cluster.topology().nodes().stream()
                         .noneMatch(own -> own.name().equals(node)))
                 .forEach(node -> {

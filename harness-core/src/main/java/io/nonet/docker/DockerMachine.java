@@ -142,11 +142,16 @@ record DockerMachine(
 
     @Override
     public void write(List<MachineFile> files) {
-        try (InputStream archive = FileArchive.of(files)) {
+        try (InputStream archive = FileArchive.of(GatewayContainers.admitting(docker, this::cluster, files))) {
             unpack(docker, id, archive, "/");
         } catch (DockerException | EnvironmentUnusableException | IOException e) {
             throw new MachineException(node.name(), "cannot write files: " + e.getMessage(), e);
         }
+    }
+
+    private String cluster() {
+        return requireNonNull(docker.inspectContainerCmd(id).exec().getConfig().getLabels())
+                .getOrDefault(Labels.CLUSTER, "");
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeProvisioner;
 import io.nonet.cluster.TopologyText;
+import io.nonet.cluster.internal.Gateways;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Changes the containers of a running cluster. Labels cannot be changed, so each new list of nodes is the label of a new, empty volume. */
-record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implements NodeProvisioner {
+record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
     @Override
     public Addresses addresses(String cluster) {
         return ClusterResources.find(docker, cluster).addresses().orElseThrow();
@@ -55,7 +56,7 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
                 docker, topology, node, address, resources.ports(), Labels.ofNode(commonLabels(resources), node));
         try {
             container.create(preflight.get().withheldCapabilities());
-            container.start(any -> files);
+            container.start(any -> GatewayContainers.admitting(docker, topology::name, files));
         } catch (EnvironmentUnusableException e) {
             // Without its files it would never start.
             remove(topology.name(), node);
@@ -94,6 +95,16 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
     @Override
     public void remove(String cluster, NodeSpec node) {
         ClusterResources.find(docker, cluster).removeNode(docker, node.name());
+    }
+
+    @Override
+    public Gateway openGateway(Topology topology, String name, int port, Target target) {
+        return new GatewayContainers(docker, topology).open(name, port, target);
+    }
+
+    @Override
+    public void removeGateways(Topology topology) {
+        new GatewayContainers(docker, topology).removeAll();
     }
 
     private Machine machine(String cluster, NodeSpec node) {

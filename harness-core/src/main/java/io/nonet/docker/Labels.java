@@ -29,6 +29,9 @@ public final class Labels {
     /** On a volume that exists once the launch has finished. */
     static final String COMPLETE = "nonet.complete";
 
+    /** On one of the {@link GatewayContainers}: its address. */
+    static final String GATEWAY = "nonet.gateway";
+
     /** Set if the machines' cgroups are removed with them. Clusters of version 0.1 have theirs in the host's cgroup tree. */
     static final String OWN_CONTROL_GROUPS = "nonet.own-control-groups";
 

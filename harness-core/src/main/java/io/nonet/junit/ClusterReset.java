@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *       namespace, and no node pool without a client; its clients are
  *       eligible and have one registration each, and its scheduler has the settings that it began with;
  *   <li>Consul has no keys, sessions, nodes, services or checks except those of the cluster itself;
+ *   <li>nothing is {@linkplain Cluster#expose(String, int) exposed};
  *   <li>with ACLs, the agents' tokens exist;
  *   <li>with Connect, the mesh has no intentions or other configuration entries;
  *   <li>with Vault, that is unsealed, and has no engines, policies or auth methods of tests;
