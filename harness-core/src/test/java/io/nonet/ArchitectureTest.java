@@ -53,11 +53,13 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("com.github.dockerjava..");
 
-    /** The extension offers a Testcontainers resource. */
+    /** The extension offers a Testcontainers resource, and a cluster exposes the user's containers. */
     @ArchTest
     static final ArchRule onlyDockerAndTheExtensionUseTestcontainers = noClasses()
             .that()
             .resideOutsideOfPackages("io.nonet.docker", "io.nonet.junit")
+            .and()
+            .haveNameNotMatching("io\\.nonet\\.cluster\\.(Cluster|ExposedTarget(\\$.*)?)")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.testcontainers..");

@@ -76,6 +76,7 @@ class DocumentationTest {
         "README.md, own-job-test, shop/LeaderTest",
         "docs/reference/junit.md, own-job-test, shop/ElectionTest",
         "docs/library.md, own-job-test, shop/ShopTest",
+        "docs/library.md, own-job-test, shop/DatabaseTest",
         "docs/reference/library.md, spring-service, orders/HeartbeatTest",
         "docs/reference/library.md, spring-service, orders/OrdersIT"
     })

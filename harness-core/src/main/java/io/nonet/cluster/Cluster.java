@@ -441,6 +441,11 @@ public final class Cluster implements AutoCloseable {
         new ClientDrain(this, client).run();
     }
 
+    /** The same with another time limit than three minutes. Nomad's deadline stays at two. */
+    public void drain(NodeSpec client, Duration limit) {
+        new ClientDrain(this, client).run(limit);
+    }
+
     /**
      * Makes a running container of Testcontainers a service in Consul, on the only port that it exposes. After {@code expose("db",
      * postgres)}, jobs reach {@code db.service.consul:5432}, templates list it, and a {@code ServiceFault} can slow or cut it. This also

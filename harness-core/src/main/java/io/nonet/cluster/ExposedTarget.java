@@ -23,7 +23,7 @@ sealed interface ExposedTarget extends Gateways.Target {
     /** Such as {@code port 8080 of this host}. */
     String words();
 
-    /** @throws IllegalArgumentException if nothing accepts connections there */
+    /** Throws an {@link IllegalArgumentException} if nothing accepts connections there. */
     void requireListening();
 
     /** A port on this host's loopback interface. */

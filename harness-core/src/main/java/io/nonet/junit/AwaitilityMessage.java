@@ -19,7 +19,7 @@ final class AwaitilityMessage {
     private static final Pattern TIMED_OUT = Pattern.compile(
             "Condition with alias '(.+?)' didn't complete within (.+?) because "
                     + "(?:assertion condition defined as a \\w+ expression in \\S+ (?:that uses (?:\\S+, )*\\S+ )?(?!null\\.$)(.+)\\."
-                    + "|.*?(?:for input of <(.*)>\\.)?)",
+                    + "|.*?(?:for input of (?:<(.*)>|(.*))\\.)?)",
             Pattern.DOTALL);
 
     private AwaitilityMessage() {}
@@ -30,7 +30,7 @@ final class AwaitilityMessage {
         if (!timeout.matches()) {
             return Optional.empty();
         }
-        String last = Stream.of(timeout.group(3), timeout.group(4))
+        String last = Stream.of(timeout.group(3), timeout.group(4), timeout.group(5))
                 .filter(Objects::nonNull)
                 .map(seen -> ": " + seen.strip())
                 .findFirst()

@@ -212,6 +212,7 @@ class StoryTest {
                 .doesNotContain("ambda");
         assertThat(reasonOf(() -> wait.until(() -> List.of("a", "b"), List::isEmpty)))
                 .isEqualTo("timed out after 500 milliseconds waiting for two leaders: [a, b]");
+        assertThat(reasonOf(() -> wait.until(() -> "done", String::isEmpty))).endsWith("two leaders: \"done\"");
         assertThat(reasonOf(() -> wait.until(() -> false)))
                 .isEqualTo("timed out after 500 milliseconds waiting for two leaders");
     }

@@ -31,8 +31,14 @@ public record PlacementFailure(
     /** At least one reason, with Nomad's names of constraints and resources. */
     public List<String> reasons() {
         List<String> reasons = new ArrayList<>();
-        new TreeMap<>(constraintFiltered)
-                .forEach((constraint, nodes) -> reasons.add(nodes + " client(s) filtered by constraint " + constraint));
+        Map<String, Integer> constraints = new TreeMap<>(constraintFiltered);
+        // Nomad's words for a client that is like one that a constraint has just ruled out.
+        Integer alike = constraints.size() > 1 ? constraints.remove("computed class ineligible") : null;
+        constraints.forEach(
+                (constraint, nodes) -> reasons.add(nodes + " client(s) filtered by constraint " + constraint));
+        if (alike != null) {
+            reasons.add(alike + " more client(s) of the same kind");
+        }
         new TreeMap<>(dimensionExhausted)
                 .forEach((resource, nodes) -> reasons.add(nodes + " client(s) with too little free " + resource));
         if (reasons.isEmpty()) {

@@ -18,7 +18,7 @@ public interface Gateways {
         Socket connect() throws IOException;
     }
 
-    /** @param address on the cluster's network */
+    /** An open gateway, with its address on the cluster's network. */
     record Gateway(String address, BooleanSupplier isOpen) {}
 
     /**

@@ -3,20 +3,69 @@ package io.nonet.scenarios.workload;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.MachineFault;
+import io.nonet.client.ClientException;
+import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.topology.NodeSpec;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks Consul and Nomad how a job's allocations and services are at this moment. */
 record JobHealth(RunningJob job) {
+    private static final Duration TO_ANSWER = Duration.ofSeconds(1);
+
     List<AllocationHealth> ofAllocations() {
+        return ofAllocations(instance -> instance);
+    }
+
+    /** The same with the output of each failing check. Consul's servers get that only every five minutes while its status stays the same. */
+    List<AllocationHealth> withOutputs() {
+        return ofAllocations(this::withOutputs);
+    }
+
+    private ServiceInstance withOutputs(ServiceInstance instance) {
+        List<HealthCheck> failing =
+                instance.checks().stream().filter(check -> !check.isPassing()).toList();
+        Optional<NodeSpec> node = job.cluster().topology().nomadClients().stream()
+                .filter(client -> client.name().equals(instance.node().name()))
+                .findFirst();
+        if (node.isEmpty()
+                || failing.isEmpty()
+                || failing.stream().anyMatch(check -> check.serviceId().isEmpty())) {
+            return instance;
+        }
+        try {
+            Map<String, HealthCheck> own = job.cluster()
+                    .consul(node.get())
+                    .withCallTimeout(TO_ANSWER)
+                    .services()
+                    .checks();
+            return new ServiceInstance(
+                    instance.node(),
+                    instance.service(),
+                    instance.checks().stream()
+                            .map(check -> Optional.ofNullable(own.get(check.checkId()))
+                                    .filter(same -> same.status() == check.status())
+                                    .orElse(check))
+                            .toList());
+        } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
+            return instance;
+        }
+    }
+
+    private List<AllocationHealth> ofAllocations(UnaryOperator<ServiceInstance> completion) {
         List<ServiceBlock> inConsul = job.model().servicesInConsul();
         List<ServiceBlock> inNomad = job.model().servicesInNomad();
         List<ServiceInstance> instances = inConsul.stream()
@@ -26,6 +75,7 @@ record JobHealth(RunningJob job) {
                                 : Stream.of(name)))
                 .distinct()
                 .flatMap(name -> job.cluster().consul().health().service(name).stream())
+                .map(completion)
                 .toList();
         // The servers report their allocations as healthy for some more seconds.
         List<String> poweredOff = Chaos.on(job.cluster()).active().stream()

@@ -44,7 +44,7 @@ record JobState(
         // Before the allocations, so that an evaluation that is complete has placed its own.
         List<Evaluation> evaluations = version.history().evaluations();
         List<AllocationHealth> all = withChecks
-                ? job.health()
+                ? new JobHealth(job).withOutputs()
                 : job.allocations().stream()
                         .map(one -> AllocationHealth.of(job, one, List.of(), List.of(), List.of()))
                         .toList();
@@ -182,10 +182,12 @@ record JobState(
     /** A sentence for each group of which Nomad cannot place an allocation. */
     List<String> unplaced() {
         // Nomad does not wait for a client that suits a system job, and reports a failure also if only some do not.
+        boolean isNowhere = version.model().isEverywhere() && newest().isEmpty() && !hasPendingEvaluation();
         Map<String, PlacementFailure> failures =
-                version.model().isEverywhere() && newest().isEmpty() && !hasPendingEvaluation()
-                        ? JobVersion.lastFailures(evaluations)
-                        : JobVersion.unplaced(evaluations);
+                isNowhere ? JobVersion.lastFailures(evaluations) : JobVersion.unplaced(evaluations);
+        if (isNowhere && failures.isEmpty()) {
+            return List.of("Nomad has found no eligible client for its constraints, datacenters and drivers");
+        }
         return new TreeMap<>(failures)
                 .entrySet().stream()
                         .map(group -> "Nomad cannot place group " + group.getKey() + ": "
@@ -198,8 +200,7 @@ record JobState(
         List<String> lines = new ArrayList<>(unplaced());
         deployment
                 .filter(found -> !found.status().equals("successful"))
-                .ifPresent(
-                        found -> lines.add("its deployment is " + found.status() + ": " + found.statusDescription()));
+                .ifPresent(found -> lines.add("its deployment: " + found.statusDescription()));
         List<AllocationHealth> worstFirst = all.stream()
                 .filter(one ->
                         version.has(one.allocation()) || !one.allocation().isEnded())

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.nonet.client.ApiException;
 import io.nonet.client.Json;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Allocations.Output;
@@ -39,7 +40,7 @@ record JobTasks(RunningJob job) {
                 .flatMap(one -> one.taskStates().keySet().stream()
                         .sorted()
                         .filter(name -> task.orElse(name).equals(name))
-                        .map(name -> logsAsSeen(one, name)))
+                        .map(name -> logsIfKept(one, name)))
                 .collect(Collectors.joining());
     }
 
@@ -49,6 +50,18 @@ record JobTasks(RunningJob job) {
             requireTask(task, now.taskStates().keySet().stream());
         }
         return logsAsSeen(now, task);
+    }
+
+    /** A client that is short of disk removes the allocations that have ended. */
+    private String logsIfKept(Allocation allocation, String task) {
+        try {
+            return logsAsSeen(allocation, task);
+        } catch (ApiException e) {
+            if (allocation.isEnded() && e.status() == 404) {
+                return "";
+            }
+            throw e;
+        }
     }
 
     private String logsAsSeen(Allocation allocation, String task) {

@@ -8,7 +8,6 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.StartWatch.StoppedTask;
 import java.time.Duration;
 import java.util.HashSet;
@@ -39,7 +38,7 @@ final class JobWait {
     private boolean expectsFailure;
     private @Nullable Set<String> endedBefore;
     private @Nullable JobState last;
-    private String lastLack = "";
+    private Optional<String> lastLack = Optional.empty();
 
     /** @param warnings gets each task that ends and each placement that fails, while Nomad may still recover */
     JobWait(RunningJob job, Consumer<String> warnings) {
@@ -74,6 +73,7 @@ final class JobWait {
     /**
      * Waits until the job lacks nothing, and returns that look.
      *
+     * @param what such as {@code job shop is healthy}
      * @throws TaskEndedException if it never will
      * @throws ConditionTimeoutException at the limit, with the last look
      */
@@ -85,9 +85,10 @@ final class JobWait {
                     .pollInSameThread()
                     .untilAsserted(() -> look(lack));
         } catch (ConditionTimeoutException e) {
-            boolean hasNoAnswer = e.getCause() instanceof ClientException && !lastLack.isEmpty();
-            throw new ConditionTimeoutException(
-                    masked(Story.reason(e) + (hasNoAnswer ? "\nBefore that, " + lastLack : "")));
+            String unanswered =
+                    e.getCause() instanceof ClientException call ? "\nThe last look failed: " + call.getMessage() : "";
+            throw new ConditionTimeoutException(masked("timed out after " + limit.toSeconds() + " s waiting until "
+                    + what + ": " + lastLack.orElse("it could not look at the job") + unanswered));
         }
         return requireNonNull(last);
     }
@@ -112,8 +113,8 @@ final class JobWait {
             throw new TaskEndedException(masked("Job " + job.id() + " cannot go on, since " + reason + "; "
                     + lacking.get() + state.described() + watch.causes(state, state.version()::has)));
         });
-        lastLack = lacking.get() + state.described();
-        throw new AssertionError(lastLack);
+        lastLack = Optional.of(lacking.get() + state.described());
+        throw new AssertionError(lastLack.get());
     }
 
     /** What became of the version before this one: why its tasks ended, or else what this wait saw last of it. */
@@ -121,7 +122,7 @@ final class JobWait {
         Predicate<Allocation> wasRolledBack =
                 one -> Long.valueOf(state.version().number() - 1).equals(one.jobVersion());
         String causes = watch.causes(state, wasRolledBack);
-        return !causes.isEmpty() || lastLack.isEmpty() ? causes : "\nBefore that, " + lastLack;
+        return causes.isEmpty() ? lastLack.map("\nBefore that, "::concat).orElse("") : causes;
     }
 
     private Optional<String> hopeless(JobState state) {

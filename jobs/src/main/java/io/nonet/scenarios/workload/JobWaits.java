@@ -148,7 +148,7 @@ record JobWaits(RunningJob job) {
         };
         JobState found = newWait()
                 .until(
-                        "a running allocation of job " + job.id(),
+                        "job " + job.id() + " has a running allocation",
                         limit,
                         state -> first.apply(state).isPresent()
                                 ? Optional.empty()
@@ -166,7 +166,7 @@ record JobWaits(RunningJob job) {
         if (Polling.await("Consul's answer on service " + service, limit)
                 .until(lack::get, any -> true)
                 .isPresent()) {
-            newWait().withChecks().until("a passing instance of " + service, limit, any -> lack.get());
+            newWait().withChecks().until("service " + service + " has a passing instance", limit, any -> lack.get());
         }
     }
 

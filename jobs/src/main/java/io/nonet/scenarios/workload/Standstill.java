@@ -2,7 +2,6 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
-import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
@@ -13,11 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tells when a job lacks allocations that Nomad will never start. In doubt it does not, and the wait takes its time. Not thread-safe. */
 final class Standstill {
     /** Nomad's watchers of deployments and drains act in batches, about once a second. */
     private static final Duration TO_BE_SURE = Duration.ofSeconds(4);
+
+    /** A client tells the servers of new metadata within 10 s. */
+    private static final Duration TO_LEARN_METADATA = Duration.ofSeconds(15);
 
     /** A client finds these some time after its start, and again every 15 to 30 s. */
     private static final Pattern FINGERPRINTED = Pattern.compile("missing drivers|attr\\.(consul|vault|driver)|CSI");
@@ -29,7 +32,8 @@ final class Standstill {
         Optional<String> reason = reason(state);
         Timeline timeline = state.job().cluster().timeline();
         since = reason.isEmpty() ? OptionalLong.empty() : OptionalLong.of(since.orElse(timeline.nanos()));
-        return reason.filter(any -> timeline.since(since.getAsLong()).compareTo(TO_BE_SURE) >= 0);
+        Duration needed = constraints(state).anyMatch(one -> one.contains("${meta.")) ? TO_LEARN_METADATA : TO_BE_SURE;
+        return reason.filter(any -> timeline.since(since.getAsLong()).compareTo(needed) >= 0);
     }
 
     private static Optional<String> reason(JobState state) {
@@ -38,12 +42,25 @@ final class Standstill {
         }
         if (!state.unplaced().isEmpty()) {
             return areClientsSettled(state) && !mayGetRoom(state)
-                    ? Optional.of("the cluster has no room for it")
+                    ? Optional.of("no client can take it")
                     : Optional.empty();
         }
-        return isAbandoned(state) && areClientsSettled(state)
-                ? Optional.of("Nomad starts no further allocation")
-                : Optional.empty();
+        if (!isAbandoned(state) || !areClientsSettled(state)) {
+            return Optional.empty();
+        }
+        List<String> ineligible = state.job().nomad().nodes().current().stream()
+                .filter(node -> !node.isEligible() && state.version().model().isEverywhere())
+                .map(NodeStub::name)
+                .toList();
+        return Optional.of(
+                ineligible.isEmpty()
+                        ? "Nomad starts no further allocation"
+                        : "Nomad starts and updates no allocation on the ineligible " + String.join(", ", ineligible));
+    }
+
+    private static Stream<String> constraints(JobState state) {
+        return JobVersion.lastFailures(state.evaluations()).values().stream()
+                .flatMap(failure -> failure.constraintFiltered().keySet().stream());
     }
 
     private static boolean isAbandoned(JobState state) {
@@ -83,16 +100,12 @@ final class Standstill {
 
     /** Whether a client may yet offer what is missing, or an allocation of any job may end. */
     private static boolean mayGetRoom(JobState state) {
-        List<Evaluation> evaluations = state.evaluations();
-        boolean mayBeFound = JobVersion.lastFailures(evaluations).values().stream()
-                .flatMap(failure -> failure.constraintFiltered().keySet().stream())
-                .anyMatch(FINGERPRINTED.asPredicate());
         NomadClient nomad = state.job().cluster().nomad().inNamespace("*");
         List<String> batchJobs = nomad.jobs().list().stream()
                 .filter(job -> job.type().endsWith("batch"))
                 .map(JobStub::id)
                 .toList();
-        return mayBeFound
+        return constraints(state).anyMatch(FINGERPRINTED.asPredicate())
                 || nomad.deployments().list().stream().anyMatch(Standstill::awaitsHealth)
                 || nomad.allocations().list().stream()
                         .anyMatch(one -> isOnItsWay(one) || (one.isRunning() && batchJobs.contains(one.jobId())));

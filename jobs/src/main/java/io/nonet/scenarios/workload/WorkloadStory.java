@@ -79,7 +79,9 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
     private static void awaitCount(
             RunningJob job, int count, Duration limit, Function<JobState, Optional<String>> lack) {
         // A scenario ends tasks and takes their room on purpose.
-        new JobWait(job, warning -> {}).withChecks().until(count + " healthy allocations of " + job.id(), limit, lack);
+        new JobWait(job, warning -> {})
+                .withChecks()
+                .until("job " + job.id() + " has " + count + " healthy allocations", limit, lack);
     }
 
     /** Starts clients that request {@code /} from a service in Consul, and waits for enough answers. */

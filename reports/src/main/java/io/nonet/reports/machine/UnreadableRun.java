@@ -17,7 +17,7 @@ public record UnreadableRun(String name, String file, String problem, Instant wr
 
     private static final Pattern TIME_PREFIX = Pattern.compile("^\\d{8}T\\d{6}\\.\\d{3}Z-(?=.)");
 
-    /** @param folder the name of the run's folder, which may begin with its time */
+    /** One for a run's folder, whose name may begin with its time. */
     public static UnreadableRun of(String folder, String file, String problem, Instant written) {
         return new UnreadableRun(TIME_PREFIX.matcher(folder).replaceFirst(""), file, problem, written);
     }
