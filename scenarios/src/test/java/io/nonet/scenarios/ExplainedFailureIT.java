@@ -37,6 +37,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** What the exceptions and the folders of broken tests tell of the cause. */
+@SuppressWarnings("try")
 class ExplainedFailureIT {
     private static final String PASSWORD = "correct-horse-battery-staple";
     private static final Map<String, Path> FOLDERS = new ConcurrentHashMap<>();
