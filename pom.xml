@@ -877,6 +877,8 @@
                                 <!-- Part of the aggregate junit-jupiter. Scenarios need it outside of tests, since they are
                                      JUnit classes. -->
                                 <dependency>org.junit.jupiter:*</dependency>
+                                <!-- Cluster has it in its signatures, and harness-core brings it. -->
+                                <dependency>org.testcontainers:testcontainers</dependency>
                             </ignoredNonTestScopedDependencies>
                             <ignoredUsedUndeclaredDependencies>
                                 <!-- The aggregates junit-jupiter and archunit-junit5 bring these, in the right versions. -->
@@ -890,6 +892,8 @@
                                 <dependency>com.squareup.okhttp3:okhttp-jvm</dependency>
                                 <!-- Only annotations, on Nonet's copy of OkHttp. -->
                                 <dependency>org.jetbrains:annotations</dependency>
+                                <!-- Cluster has it in its signatures, and harness-core brings it. -->
+                                <dependency>org.testcontainers:testcontainers</dependency>
                             </ignoredUsedUndeclaredDependencies>
                         </configuration>
                     </execution>
