@@ -1122,6 +1122,23 @@ public sealed interface Observation {
         }
     }
 
+    /**
+     * {@code command-output}: the last lines of a program that {@code nonet exec} ran on a node without a terminal, and that failed. They are
+     * untrusted text, without blank lines; what may be secret is masked.
+     *
+     * @param exitCode on this node
+     * @param output of standard output
+     * @param errors of standard error
+     */
+    @JsonTypeName("command-output")
+    record CommandOutput(String node, int exitCode, List<String> output, List<String> errors) implements Observation {
+        public CommandOutput {
+            requireNonNull(node, "node");
+            output = List.copyOf(output);
+            errors = List.copyOf(errors);
+        }
+    }
+
     /** {@code command-ended}: that command has ended; missing if it was interrupted or killed. */
     @JsonTypeName("command-ended")
     record CommandEnded(int exitCode) implements Observation {}

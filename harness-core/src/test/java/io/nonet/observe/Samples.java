@@ -105,6 +105,7 @@ final class Samples {
             new Observation.TestEnded("pays()", false, Optional.of("ShopTest.java:18"), "java.lang.AssertionError"),
             new Observation.CommandStarted(List.of("kill", "leader:consul")),
             new Observation.CommandInput("peers.json", Optional.of("commands/1/peers.json")),
+            new Observation.CommandOutput("consul-0", 1, List.of(), List.of("No cluster leader")),
             new Observation.CommandEnded(0),
             new Observation.Diagnosed(Diagnosis.NONE),
             new Observation.NodesNamed("leader:consul", List.of("consul-1")),

@@ -97,6 +97,16 @@ public final class Terminal {
         return new FileInputStream(FileDescriptor.in);
     }
 
+    /** The standard output of this process, for the bytes of another program. Writing fails once its reader has gone. Do not close it. */
+    public static OutputStream output() {
+        return new FileOutputStream(FileDescriptor.out);
+    }
+
+    /** The same for standard error. */
+    public static OutputStream errors() {
+        return new FileOutputStream(FileDescriptor.err);
+    }
+
     /** Whether standard input has something to read by now. */
     public static boolean hasInput() {
         try {

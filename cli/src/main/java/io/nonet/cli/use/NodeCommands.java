@@ -80,15 +80,18 @@ public final class NodeCommands {
                     Stream.concat(Stream.of(node), further.stream()).toArray(String[]::new));
             List<String> program = command.subList(further.size(), command.size());
             boolean isSeveral = nodes.size() > 1;
+            boolean hasTerminal = !isSeveral && Terminal.isInteractive();
             Map<String, ProcessBuilder> programs = new LinkedHashMap<>();
             for (NodeSpec target : nodes) {
                 // Fails if its machine is gone.
                 Machine machine = cluster.machine(target);
                 // A busy droplet seems to be down, but may still run the command.
                 if (context.isOnDigitalOcean(name()) || machine.isUp()) {
-                    programs.put(
-                            target.name(),
-                            onNode(context, name(), target.name(), program, !isSeveral && Terminal.isInteractive()));
+                    ProcessBuilder process = onNode(context, name(), target.name(), program, hasTerminal);
+                    if (!hasTerminal) {
+                        process.redirectOutput(Redirect.PIPE).redirectError(Redirect.PIPE);
+                    }
+                    programs.put(target.name(), process);
                 } else {
                     terminal.say("nonet: " + target.name() + ": its machine is down; see ./nonet status"
                             + nameOption(name()));
@@ -98,7 +101,10 @@ public final class NodeCommands {
             if (isSeveral) {
                 running.feed(System.in);
             }
-            int highest = running.await(terminal, (target, code) -> {
+            int highest = running.await(terminal, isSeveral, (target, code, printed) -> {
+                if (!hasTerminal) {
+                    printed.record(cluster, target, program, code);
+                }
                 if (isSeveral) {
                     terminal.say("nonet: " + target + ": exit code " + code);
                 }
@@ -198,7 +204,8 @@ public final class NodeCommands {
                 List<String> script = List.of("sh", "-c", follow(List.copyOf(services), lines));
                 programs.put(node, onNode(context, name(), node, script, false).redirectInput(Redirect.PIPE));
             });
-            return NodeProcesses.start(programs, wanted.size() > 1).await(terminal, (node, code) -> {
+            boolean isSeveral = wanted.size() > 1;
+            return NodeProcesses.start(programs, isSeveral).await(terminal, isSeveral, (node, code, printed) -> {
                 if (code == KILLED || !cluster.machine(node).isUp()) {
                     terminal.say("nonet: " + node + ": its machine went down, so its logs end here");
                 }

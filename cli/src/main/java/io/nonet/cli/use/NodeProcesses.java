@@ -4,18 +4,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.Terminal;
+import io.nonet.cli.record.OutputTail;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** The running processes, {@code docker} or {@code ssh}, of one command on some nodes. */
 record NodeProcesses(Map<String, Process> byNode) {
+    /** Hears of a process as soon as it has failed. */
+    interface Failures {
+        void failed(String node, int exitCode, OutputTail printed);
+    }
+
     /**
      * Starts all at the same time.
      *
@@ -83,21 +92,44 @@ record NodeProcesses(Map<String, Process> byNode) {
     /**
      * Prints what is piped until all have ended; returns the highest exit code.
      *
-     * @param onFailure gets a node and its exit code, as soon as its process has failed
+     * @param isPrefixed whether each line gets its node's name; else the bytes pass unchanged
      */
-    int await(Terminal terminal, BiConsumer<String, Integer> onFailure) {
+    int await(Terminal terminal, boolean isPrefixed, Failures failures) {
         List<Integer> codes = Parallel.map(List.copyOf(byNode.entrySet()), running -> {
             String node = running.getKey();
             Process process = running.getValue();
-            Parallel.run(List.of(
-                    () -> process.inputReader(UTF_8).lines().forEach(line -> terminal.printRaw(node + ": " + line)),
-                    () -> process.errorReader(UTF_8).lines().forEach(line -> terminal.say(node + ": " + line))));
+            OutputTail tail = new OutputTail();
+            InputStream output = tail.output(process.getInputStream());
+            InputStream errors = tail.errors(process.getErrorStream());
+            if (isPrefixed) {
+                Parallel.run(List.of(
+                        () -> lines(output).forEach(line -> terminal.printRaw(node + ": " + line)),
+                        () -> lines(errors).forEach(line -> terminal.say(node + ": " + line))));
+            } else {
+                Parallel.run(
+                        List.of(() -> forward(output, Terminal.output()), () -> forward(errors, Terminal.errors())));
+            }
             int code = process.onExit().join().exitValue();
             if (code != 0) {
-                onFailure.accept(node, code);
+                failures.failed(node, code, tail);
             }
             return code;
         });
         return codes.stream().reduce(0, Math::max);
+    }
+
+    private static Stream<String> lines(InputStream bytes) {
+        return new BufferedReader(new InputStreamReader(bytes, UTF_8)).lines();
+    }
+
+    /** If the reader has gone, as {@code head} does, the process finds its own pipe closed, and ends. */
+    private static void forward(InputStream from, OutputStream to) {
+        try (from) {
+            from.transferTo(to);
+        } catch (IOException e) {
+            if (!"Broken pipe".equals(e.getMessage())) {
+                throw new UncheckedIOException("Cannot pass on the command's output: " + e.getMessage(), e);
+            }
+        }
     }
 }

@@ -4,11 +4,13 @@ import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.CommandEnded;
 import io.nonet.observe.Observation.CommandInput;
+import io.nonet.observe.Observation.CommandOutput;
 import io.nonet.observe.Observation.CommandStarted;
 import io.nonet.observe.Observations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,16 @@ public record RecordedCommand(Path run, Observations observations) {
         return observations.values(CommandEnded.class).stream()
                 .mapToInt(CommandEnded::exitCode)
                 .findFirst();
+    }
+
+    /**
+     * The last lines of an {@code exec} on each node on which it failed, by the nodes' names. There are none if it had a terminal, or in the
+     * records of earlier releases.
+     */
+    public List<CommandOutput> outputs() {
+        return observations.values(CommandOutput.class).stream()
+                .sorted(Comparator.comparing(CommandOutput::node))
+                .toList();
     }
 
     /** The ids, such as {@code f1}, of the faults that it took to this stage, in that order. */

@@ -189,6 +189,10 @@ final class RunLog {
             return new Entry(nanos, Kind.STEP, RUN, Words.describe(difference));
         } else if (seen instanceof Observation.NodesNamed named) {
             return new Entry(nanos, Kind.STEP, named.word(), "stands for " + String.join(", ", named.nodes()));
+        } else if (seen instanceof Observation.CommandOutput printed) {
+            String lines = Stream.concat(printed.output().stream(), printed.errors().stream())
+                    .collect(Collectors.joining("\n"));
+            return new Entry(nanos, Kind.STEP, printed.node(), "exit code " + printed.exitCode() + "\n" + lines);
         } else if (seen instanceof Phase phase) {
             return new Entry(nanos, Kind.STEP, "phase", phase.name());
         } else if (seen instanceof Request request) {
