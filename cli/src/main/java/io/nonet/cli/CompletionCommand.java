@@ -3,7 +3,7 @@ package io.nonet.cli;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.NodeWords;
+import io.nonet.operator.internal.NodeWords;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -19,13 +19,14 @@ import io.nonet.cli.launch.ListCommand;
 import io.nonet.cli.launch.PowerCommands;
 import io.nonet.cli.launch.RemovalCommands;
 import io.nonet.cli.launch.UpCommand;
-import io.nonet.cli.launch.UpgradeCommand;
 import io.nonet.cli.launch.VersionsCommand;
 import io.nonet.cli.operate.ConfigureCommand;
 import io.nonet.cli.operate.CopyCommand;
+import io.nonet.cli.operate.DrainCommand;
 import io.nonet.cli.operate.NodeCommand;
 import io.nonet.cli.operate.RotateCommand;
 import io.nonet.cli.operate.SnapshotCommand;
+import io.nonet.cli.operate.UpgradeCommand;
 import io.nonet.cli.record.CommandRecorder;
 import io.nonet.cli.test.BugCommand;
 import io.nonet.cli.test.JudgeCommand;
@@ -114,6 +115,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("resume", ServiceCommands.Resume::new);
         COMMANDS.put("restart", ServiceCommands.Restart::new);
         COMMANDS.put("seal", ServiceCommands.Seal::new);
+        COMMANDS.put("drain", DrainCommand::new);
         COMMANDS.put("upgrade", UpgradeCommand::new);
         COMMANDS.put("configure", ConfigureCommand::new);
         COMMANDS.put("node", NodeCommand::new);
@@ -121,7 +123,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("rotate", RotateCommand::new);
         COMMANDS.put("torture", TortureCommand::new);
         COMMANDS.put("judge", JudgeCommand::new);
-        COMMANDS.put("heal", () -> new HealCommand(Main::runAnother));
+        COMMANDS.put("heal", HealCommand::new);
         COMMANDS.put("faults", FaultsCommand::new);
         COMMANDS.put("try", TryCommand::new);
         COMMANDS.put("init", InitCommand::new);
@@ -130,7 +132,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("dashboard", DashboardCommand::new);
         COMMANDS.put("report", ReportCommand::new);
         COMMANDS.put("stop", PowerCommands.Stop::new);
-        COMMANDS.put("start", () -> new PowerCommands.Start(Main::runAnother));
+        COMMANDS.put("start", PowerCommands.Start::new);
         COMMANDS.put("down", RemovalCommands.Down::new);
         COMMANDS.put("sweep", RemovalCommands.Sweep::new);
         COMMANDS.put("doctor", DoctorCommand::new);
@@ -203,12 +205,6 @@ public final class Main implements Callable<Integer> {
         return context.terminal().outputLost() ? errors.outputLost(code) : code;
     }
 
-    /** What it does is recorded as a part of the command that runs it. */
-    private static int runAnother(CliContext context, List<String> arguments) {
-        Main main = new Main(context, false);
-        return main.execute(arguments.toArray(String[]::new), main::parserOf);
-    }
-
     /** The parser of one command. To start fast: reading the annotations of all commands takes a good part of a second. */
     CommandLine parserOf(String name) {
         return parserOf(name, command -> context);
@@ -246,7 +242,7 @@ public final class Main implements Callable<Integer> {
                 .add("Launch and remove a cluster", "up status list stop start down sweep")
                 .add("Work with it", "env ui dashboard exec logs cp image forward load")
                 .add("Break and heal it", "partition slow loss disk starve kill pause resume restart seal faults heal")
-                .add("Operate it", "upgrade configure node snapshot rotate")
+                .add("Operate it", "drain upgrade configure node snapshot rotate")
                 .add("Test your jobs", "try init")
                 .add("Set up Nonet", "doctor selftest versions completion help")
                 .arrangeCommands(line);

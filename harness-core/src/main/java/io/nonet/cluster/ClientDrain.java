@@ -7,6 +7,7 @@ import io.nonet.observe.Observation;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,19 +16,28 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
     void run() {
-        run(DEADLINE.plus(Procedure.LIMIT));
+        run(DrainSpec.within(DEADLINE));
     }
 
     /** @param limit for the wait; Nomad's deadline stays the same */
     void run(Duration limit) {
+        run(DrainSpec.within(DEADLINE), limit);
+    }
+
+    void run(DrainSpec how) {
+        run(how, how.deadline().isZero() ? Duration.ofHours(1) : how.deadline().plus(Procedure.LIMIT));
+    }
+
+    private void run(DrainSpec how, Duration limit) {
         if (!client.is(Role.NOMAD_CLIENT)) {
             throw new IllegalArgumentException("Cannot drain " + client.name() + "; the Nomad clients are "
                     + String.join(", ", Readiness.names(cluster.topology().nomadClients())));
         }
         Procedure procedure = new Procedure(cluster);
         procedure.step("drain " + client.name(), () -> {
+            cluster.directory().addDrained(client.name());
             procedure.require("Nomad accepts the drain", () -> {
-                nodes().drain(registration().id(), DrainSpec.within(DEADLINE));
+                nodes().drain(registration().id(), how);
                 return true;
             });
             cluster.timeline()
@@ -36,6 +46,27 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
                 throw new NotReadyException(cluster.name(), limit, List.of(problem));
             });
         });
+    }
+
+    /** Returns the clients that were still ineligible. Asks nobody if none was drained. */
+    static List<NodeSpec> endAll(Cluster cluster) {
+        List<String> names = cluster.directory().readDrained();
+        List<NodeSpec> ended = new ArrayList<>();
+        for (NodeSpec client : cluster.topology().nomadClients()) {
+            if (names.contains(client.name())) {
+                ClientDrain drain = new ClientDrain(cluster, client);
+                new Procedure(cluster).require(client.name() + " is eligible", () -> {
+                    NodeStub node = drain.registration();
+                    if (!node.isEligible()) {
+                        drain.nodes().stopDrain(node.id(), true);
+                        ended.add(client);
+                    }
+                    return true;
+                });
+            }
+        }
+        cluster.directory().forgetDrained();
+        return List.copyOf(ended);
     }
 
     private Optional<String> whatIsLeft() {

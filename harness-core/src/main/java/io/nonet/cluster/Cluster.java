@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.MutualTls;
 import io.nonet.client.UnexpectedAnswerException;
 import io.nonet.client.consul.ConsulClient;
+import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.ContainerState;
@@ -432,7 +434,7 @@ public final class Cluster implements AutoCloseable {
 
     /**
      * Drains a Nomad client, as a step of the run. Returns once all its allocations have ended; their replacements may still be starting.
-     * Nomad stops those that are left after two minutes. The client stays ineligible until the cluster is reset.
+     * Nomad stops those that are left after two minutes. The client stays ineligible until {@link #endDrains}, or the reset.
      *
      * @throws IllegalArgumentException if the node is no Nomad client
      * @throws NotReadyException if the drain does not end
@@ -444,6 +446,21 @@ public final class Cluster implements AutoCloseable {
     /** The same with another time limit than three minutes. Nomad's deadline stays at two. */
     public void drain(NodeSpec client, Duration limit) {
         new ClientDrain(this, client).run(limit);
+    }
+
+    /** The same with another deadline, or without the system jobs. It waits for a minute beyond the deadline, and for an hour without one. */
+    public void drain(NodeSpec client, DrainSpec how) {
+        new ClientDrain(this, client).run(how);
+    }
+
+    /** Makes the clients eligible that {@link #drain} has drained, in any process, and returns them. Other drains stay. */
+    public List<NodeSpec> endDrains() {
+        return ClientDrain.endAll(this);
+    }
+
+    /** Builds what the nodes need to run the versions of another topology, unless it exists. */
+    public void prepare(Topology target, Consumer<String> progress) {
+        provisioner.prepare(target, progress);
     }
 
     /**

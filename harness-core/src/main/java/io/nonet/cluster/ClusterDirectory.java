@@ -293,6 +293,29 @@ public record ClusterDirectory(Path path) {
         write(unfinished(), list.toPrettyString().getBytes(UTF_8));
     }
 
+    /** Names the clients that Nonet has drained, one on each line; exists only while there are some. */
+    private Path drained() {
+        return path.resolve("drained");
+    }
+
+    List<String> readDrained() {
+        return readIfPresent(drained()).orElse("").lines().toList();
+    }
+
+    synchronized void addDrained(String client) {
+        write(
+                drained(),
+                (String.join("\n", readDrained()) + "\n" + client).strip().getBytes(UTF_8));
+    }
+
+    void forgetDrained() {
+        try {
+            Files.deleteIfExists(drained());
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unremovable(drained(), e);
+        }
+    }
+
     /** The file with the number of the last fault. */
     public Path lastFault() {
         return path.resolve("faults.last");
@@ -381,6 +404,7 @@ public record ClusterDirectory(Path path) {
             Files.deleteIfExists(versions());
             Files.deleteIfExists(savedIds());
             Files.deleteIfExists(unfinished());
+            Files.deleteIfExists(drained());
             deleteTokens();
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
@@ -457,6 +481,7 @@ public record ClusterDirectory(Path path) {
                 savedIds(),
                 endedDifferences(),
                 unfinished(),
+                drained(),
                 storedValues(),
                 storedValuesLock(),
                 gossipKey(Agent.CONSUL),

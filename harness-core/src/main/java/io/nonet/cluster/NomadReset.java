@@ -26,6 +26,7 @@ final class NomadReset {
     static List<String> run(Cluster cluster) {
         NomadClient nomad = cluster.nomad();
         List<String> found = new ArrayList<>();
+        cluster.directory().forgetDrained();
         SchedulerConfiguration initial = cluster.nomadSystem().timers().initialScheduler();
         // First, because changed settings may prevent Nomad from doing the rest.
         if (!nomad.operator().schedulerConfiguration().equals(initial)) {

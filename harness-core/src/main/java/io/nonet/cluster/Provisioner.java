@@ -18,6 +18,9 @@ import java.util.function.Function;
 public interface Provisioner {
     Place place();
 
+    /** Builds what machines of this topology need, unless it exists. By default they need nothing. */
+    default void prepare(Topology topology, Consumer<String> progress) {}
+
     /**
      * Checks that the cluster can be launched here, then reserves its name and network.
      *

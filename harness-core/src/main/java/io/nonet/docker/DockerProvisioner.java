@@ -99,6 +99,7 @@ public final class DockerProvisioner implements Provisioner {
      * @param progress gets the lines of the build's output
      * @throws EnvironmentUnusableException if a build fails; says why, and what to do
      */
+    @Override
     public void prepare(Topology topology, Consumer<String> progress) {
         VersionCheck.requireUsable(topology);
         for (Versions versions : topology.allVersions()) {

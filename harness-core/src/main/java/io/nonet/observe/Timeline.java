@@ -116,6 +116,12 @@ public final class Timeline {
         call(List.of(listener), recorded);
     }
 
+    /** Does nothing if it is no listener. */
+    public synchronized void removeListener(ObservationListener listener) {
+        requireNotNotifying();
+        listeners.remove(listener);
+    }
+
     /** Everything recorded so far. */
     public synchronized Observations snapshot() {
         return new Observations(recorded);

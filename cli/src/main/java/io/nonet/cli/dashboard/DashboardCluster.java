@@ -6,28 +6,23 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.Injection;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.ServiceCatalog;
 import io.nonet.chaos.link.TaskOrder;
+import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.OperatorCall;
 import io.nonet.cli.fault.FaultsCommand;
-import io.nonet.cli.fault.FaultyCluster;
-import io.nonet.cli.fault.ServiceCommands;
 import io.nonet.cli.record.CommandRecorder;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.NamedNode;
 import io.nonet.cluster.Votes;
+import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
@@ -59,7 +54,8 @@ final class DashboardCluster implements AutoCloseable {
 
     private static final Duration LOST_FAULTS_INTERVAL = Duration.ofSeconds(3);
 
-    private final FaultyCluster cluster;
+    private final CliContext context;
+    private final Cluster cluster;
     private final ExecutorService worker = Executors.newSingleThreadExecutor();
     /** Descriptions of the running action and of those that wait. */
     private final Queue<String> pending = new ConcurrentLinkedQueue<>();
@@ -72,7 +68,8 @@ final class DashboardCluster implements AutoCloseable {
 
     private volatile Instant lostFaultsAskedAt = Instant.EPOCH;
 
-    DashboardCluster(FaultyCluster cluster) {
+    DashboardCluster(CliContext context, Cluster cluster) {
+        this.context = context;
         this.cluster = cluster;
     }
 
@@ -89,7 +86,7 @@ final class DashboardCluster implements AutoCloseable {
                 "lost faults",
                 this::lostFaults,
                 "nodes",
-                () -> nodes(ClusterStatus.nodes(cluster.cluster())),
+                () -> nodes(ClusterStatus.nodes(cluster)),
                 "readiness",
                 this::readiness,
                 "votes",
@@ -103,7 +100,7 @@ final class DashboardCluster implements AutoCloseable {
     private ObjectNode services() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         try {
-            new ServiceCatalog(cluster.cluster()).names().forEach(json.putArray("services")::add);
+            new ServiceCatalog(cluster).names().forEach(json.putArray("services")::add);
         } catch (ClientException | MachineException e) {
             // The last list stays.
         }
@@ -120,18 +117,22 @@ final class DashboardCluster implements AutoCloseable {
 
     private void injectIntoCalls(JsonNode request, Effect effect, String... command) {
         boolean sparesChecks = request.path("spareChecks").asBoolean();
+        new ServiceFault(caller(request), called(request), effect, true, sparesChecks).check(cluster.topology());
         List<String> words = new ArrayList<>(List.of(command));
         words.add("--one-way");
         if (sparesChecks) {
             words.add("--spare-checks");
         }
-        inject(words, new ServiceFault(caller(request), called(request), effect, true, sparesChecks));
+        queue(words, operator -> {
+            Operator.Network network = operator.network().with(effect).oneWay();
+            (sparesChecks ? network.sparingChecks() : network).partition(caller(request), called(request));
+        });
     }
 
     private ObjectNode faults() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ArrayNode faults = json.putArray("faults");
-        cluster.chaos().active().forEach(fault -> faults.add(FaultsCommand.json(fault)));
+        Chaos.on(cluster).active().forEach(fault -> faults.add(FaultsCommand.json(fault)));
         pending.forEach(json.putArray("busy")::add);
         messages.forEach(json.putArray("said")::add);
         return json;
@@ -140,8 +141,8 @@ final class DashboardCluster implements AutoCloseable {
     /** Warnings about faults that are no longer in place. Asks the nodes only every few seconds, and not while an action changes them. */
     private ObjectNode lostFaults() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        Instant now = cluster.context().clock().instant();
-        Chaos chaos = cluster.chaos();
+        Instant now = context.clock().instant();
+        Chaos chaos = Chaos.on(cluster);
         List<ActiveFault> active = chaos.active();
         if (active.isEmpty() || !pending.isEmpty()) {
             json.putArray("lost");
@@ -164,12 +165,12 @@ final class DashboardCluster implements AutoCloseable {
         problems.addAll(lostQuorums);
         json.put("ready", problems.isEmpty());
         problems.forEach(json.putArray("problems")::add);
-        return json.put("seenAt", cluster.context().clock().instant().toString());
+        return json.put("seenAt", context.clock().instant().toString());
     }
 
     private ObjectNode votes() {
-        Map<Agent, Votes> votes = ClusterStatus.votes(cluster.cluster());
-        lostQuorums = ClusterStatus.lostQuorums(cluster.cluster(), votes);
+        Map<Agent, Votes> votes = ClusterStatus.votes(cluster);
+        lostQuorums = ClusterStatus.lostQuorums(cluster, votes);
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ObjectNode voters = json.putObject("voters");
         votes.forEach((agent, own) -> own.voters().forEach(voters.putArray(agent.label())::add));
@@ -177,10 +178,10 @@ final class DashboardCluster implements AutoCloseable {
     }
 
     private ObjectNode readiness() {
-        readinessProblems = cluster.cluster().readiness().problems();
+        readinessProblems = cluster.readiness().problems();
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("readySeenAt", cluster.context().clock().instant().toString());
+                .put("readySeenAt", context.clock().instant().toString());
     }
 
     private ObjectNode allocations() {
@@ -199,12 +200,10 @@ final class DashboardCluster implements AutoCloseable {
 
     /** The latest allocations, newest first; none if no server answers. */
     private List<Allocation> latestAllocations() {
-        for (NodeSpec server : cluster.cluster().topology().nomadServers()) {
+        for (NodeSpec server : cluster.topology().nomadServers()) {
             try {
-                NomadClient nomad = cluster.cluster()
-                        .nomad(server)
-                        .withCallTimeout(CALL_TIMEOUT)
-                        .stale();
+                NomadClient nomad =
+                        cluster.nomad(server).withCallTimeout(CALL_TIMEOUT).stale();
                 return nomad.allocations().list().stream()
                         .sorted(Comparator.comparingLong(Allocation::createIndex)
                                 .reversed())
@@ -228,28 +227,27 @@ final class DashboardCluster implements AutoCloseable {
      */
     Optional<String> submit(JsonNode request) {
         String action = request.path("action").asText();
-        Supplier<NodeSpec> node =
-                () -> cluster.cluster().node(request.path("node").asText());
+        Supplier<String> node =
+                () -> cluster.node(request.path("node").asText()).name();
         String service = request.path("service").asText();
-        String name = request.path("node").asText();
         String from = caller(request);
         String to = called(request);
         String id = request.path("id").asText();
         try {
             switch (action) {
-                case "isolate" ->
-                    inject(
-                            List.of("partition", "--isolate", name),
-                            NetworkFault.drop(Partition.isolate(
-                                    cluster.cluster().topology(), node.get().name())));
-                case "pause" ->
-                    inject(List.of("pause", name, service), ServiceCommands.pause(new NamedNode(node.get()), service));
-                case "kill" ->
-                    inject(List.of("kill", name, service), ServiceCommands.kill(new NamedNode(node.get()), service));
-                case "power-off" ->
-                    inject(
-                            List.of("kill", name, "machine"),
-                            new MachineFault(node.get().name()));
+                case "isolate" -> {
+                    String name = node.get();
+                    queue(List.of("partition", "--isolate", name), operator -> operator.isolate(name));
+                }
+                case "pause" -> {
+                    String name = node.get();
+                    queue(List.of("pause", name, service), operator -> operator.pause(name, service));
+                }
+                case "kill", "power-off" -> {
+                    String name = node.get();
+                    String victim = action.equals("kill") ? service : "machine";
+                    queue(List.of("kill", name, victim), operator -> operator.kill(name, victim));
+                }
                 case "cut-service" -> injectIntoCalls(request, new Effect.Drop(), "partition", from, "/", to);
                 case "slow-service" ->
                     injectIntoCalls(
@@ -262,13 +260,8 @@ final class DashboardCluster implements AutoCloseable {
                             "300ms");
                 case "lossy-service" ->
                     injectIntoCalls(request, new Effect.Loss(30), "loss", from, to, "--percent", "30");
-                case "heal" -> queue(List.of("heal", id), "heal " + id, () -> heal(id));
-                case "heal-all" ->
-                    queue(
-                            List.of("heal"),
-                            "heal everything",
-                            () -> "healed: "
-                                    + HumanText.count(cluster.chaos().healAll().faults(), "fault"));
+                case "heal" -> queue(List.of("heal", id), operator -> operator.healIds(id));
+                case "heal-all" -> queue(List.of("heal"), Operator::heal);
                 default -> {
                     return Optional.of(
                             "expected isolate, pause, kill, power-off, cut-service, slow-service, lossy-service, heal or heal-all, found "
@@ -281,33 +274,17 @@ final class DashboardCluster implements AutoCloseable {
         }
     }
 
-    private void inject(List<String> command, Fault fault) {
-        queue(command, fault.description(), () -> {
-            Injection injection = cluster.chaos().inject(fault);
-            addMessage(injection.id() + " " + fault.kind() + ": injected");
-            return injection.id() + " confirmed: " + injection.awaitEffect();
-        });
-    }
-
-    private String heal(String id) {
-        return cluster.chaos()
-                .injection(id)
-                .map(injection -> {
-                    injection.heal();
-                    return id + " healed: " + injection.awaitHealed();
-                })
-                .orElse("there is no active fault " + id);
-    }
-
     /** Runs an action after those that wait; the page shows its result or its failure. It is recorded as the command that does the same. */
-    private void queue(List<String> command, String description, Supplier<String> action) {
+    private void queue(List<String> command, OperatorCall action) {
+        String description = String.join(" ", command);
         pending.add(description);
         worker.execute(() -> {
-            CommandRecorder recorder = new CommandRecorder(cluster.context(), command);
-            String name = cluster.cluster().name();
+            CommandRecorder recorder = new CommandRecorder(context, command);
+            String name = cluster.name();
             try {
-                recorder.connected(cluster.context().launcherOf(name).find(name), cluster.cluster(), List.of());
-                addMessage(action.get());
+                recorder.connected(context.launcherOf(name).find(name), cluster, List.of());
+                action.call(Operator.on(cluster)
+                        .reportingTo(line -> addMessage(line.strip().replace("  ", " "))));
                 recorder.ended(ExitCode.OK);
             } catch (RuntimeException e) {
                 recorder.failed(e);
@@ -320,7 +297,7 @@ final class DashboardCluster implements AutoCloseable {
     }
 
     private void addMessage(String text) {
-        Instant now = cluster.context().clock().instant();
+        Instant now = context.clock().instant();
         messages.addFirst(String.format(Locale.ROOT, "%tT %s", now.atOffset(ZoneOffset.UTC), text));
         if (messages.size() > MOST_MESSAGES) {
             messages.removeLast();

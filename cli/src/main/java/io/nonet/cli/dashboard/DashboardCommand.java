@@ -1,13 +1,16 @@
 package io.nonet.cli.dashboard;
 
+import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
+import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.dashboard.DashboardPoller.DashboardState;
-import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.fault.NoRepair;
+import io.nonet.cluster.Cluster;
 import io.nonet.pipeline.internal.host.InterruptHandler;
+import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.reports.html.Page;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -40,7 +43,7 @@ public final class DashboardCommand extends ClusterCommand {
         if (port < 0 || port > LARGEST_PORT) {
             throw wrong("--port: expected 0 to " + LARGEST_PORT + ", found " + port);
         }
-        show(FaultyCluster.find(context, name(), noRepair), port, open, terminal::print);
+        show(context, noRepair.applyTo(context.attach(name())), port, open, terminal::print);
         return ExitCode.OK;
     }
 
@@ -51,15 +54,16 @@ public final class DashboardCommand extends ClusterCommand {
      * @param printAddress prints the dashboard's address
      * @throws io.nonet.cluster.EnvironmentUnusableException if the port is taken
      */
-    public static void show(FaultyCluster faulty, int port, boolean open, Consumer<String> printAddress) {
-        Terminal terminal = faulty.context().terminal();
-        String name = faulty.cluster().name();
+    public static void show(CliContext context, Cluster shown, int port, boolean open, Consumer<String> printAddress) {
+        Terminal terminal = context.terminal();
+        shown.timeline().addListener(new StepPrinter(terminal::say, false));
+        String name = shown.name();
         DashboardState state = new DashboardState();
-        try (DashboardCluster cluster = new DashboardCluster(faulty);
+        try (DashboardCluster cluster = new DashboardCluster(context, shown);
                 DashboardServer server = new DashboardServer(port, Page.ofCluster(name), state, cluster::submit);
                 DashboardPoller poller =
                         new DashboardPoller(state, cluster.queries(), problem -> terminal.say("nonet: " + problem));
-                InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, faulty))) {
+                InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, shown))) {
             printAddress.accept(server.address());
             terminal.say("Press Ctrl-C to close the dashboard; the cluster keeps running.");
             if (open && !Terminal.browse(server.address())) {
@@ -73,12 +77,12 @@ public final class DashboardCommand extends ClusterCommand {
         }
     }
 
-    private static void sayClosed(Terminal terminal, FaultyCluster cluster) {
-        int faults = cluster.chaos().active().size();
+    private static void sayClosed(Terminal terminal, Cluster cluster) {
+        int faults = Chaos.on(cluster).active().size();
         terminal.say("nonet: the dashboard is closed"
                 + (faults == 0
                         ? ""
                         : "; " + HumanText.count(faults, "fault") + " still active. Heal with ./nonet heal --name "
-                                + cluster.cluster().name()));
+                                + cluster.name()));
     }
 }

@@ -41,7 +41,7 @@ public final class FaultsCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        Chaos chaos = FaultyCluster.find(context, name()).chaos();
+        Chaos chaos = Chaos.on(context.attach(name()));
         if (reapply) {
             chaos.reapply();
         }

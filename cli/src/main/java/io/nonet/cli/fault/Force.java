@@ -1,6 +1,6 @@
 package io.nonet.cli.fault;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.operator.Operator;
 import picocli.CommandLine.Option;
 
 /** The option that overrules the refusals of {@link io.nonet.cluster.Operations}; picocli mixes it into each command that has them. */
@@ -10,16 +10,8 @@ public final class Force {
             description = "Go on even if that costs a quorum, or if a fault or an unfinished operation is in the way.")
     private boolean force;
 
-    public boolean isGiven() {
-        return force;
-    }
-
-    /** Runs operations, forced if the option was given. */
-    public void run(Cluster cluster, Runnable operations) {
-        if (force) {
-            cluster.operations().forced(operations);
-        } else {
-            operations.run();
-        }
+    /** A forced copy if the option was given. */
+    public Operator applyTo(Operator operator) {
+        return force ? operator.forced() : operator;
     }
 }

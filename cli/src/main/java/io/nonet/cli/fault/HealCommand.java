@@ -1,10 +1,9 @@
 package io.nonet.cli.fault;
 
-import io.nonet.chaos.Chaos;
-import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cluster.Cluster;
+import io.nonet.operator.Operator;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,10 +14,10 @@ import picocli.CommandLine.Parameters;
         header = "Heal faults.",
         description =
                 "Heals some faults together, or all. Healing all also restores every machine, service, disk and link"
-                        + " that does not work as it should, even if no known fault caused it, and finishes"
-                        + " operations that were interrupted. Safe to repeat.",
+                        + " that does not work as it should, even if no known fault caused it, finishes"
+                        + " operations that were interrupted, and ends those of nonet drain. Safe to repeat.",
         footer = {"  ./nonet heal", "  ./nonet heal f2", "  ./nonet heal --wait"})
-public final class HealCommand extends ClusterCommand {
+public final class HealCommand extends OperatorCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "ID",
@@ -35,25 +34,28 @@ public final class HealCommand extends ClusterCommand {
     @Mixin
     private NoRepair noRepair = new NoRepair();
 
-    private final Healer.Commands commands;
-
-    public HealCommand(Healer.Commands commands) {
-        this.commands = commands;
+    @Override
+    protected Cluster connect() {
+        // An operation that is unfinished may have to give a node its machine.
+        return noRepair.applyTo(ids.isEmpty() ? context.openUnexpired(name()) : super.connect());
     }
 
     @Override
-    public Integer call() {
-        Optional<FaultyCluster> healed;
+    public void call(Operator operator) {
         if (ids.isEmpty()) {
-            healed = new Healer(context, name(), commands, noRepair, Chaos::healAll).run();
+            operator.heal();
         } else {
-            FaultyCluster faulty = FaultyCluster.find(context, name(), noRepair);
-            faulty.healByIds(ids);
-            healed = Optional.of(faulty);
+            operator.healIds(ids.toArray(String[]::new));
         }
         if (wait) {
-            healed.ifPresent(FaultyCluster::awaitReady);
+            operator.awaitReady();
         }
-        return healed.isPresent() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    @Override
+    protected int finished(Cluster cluster) {
+        boolean isLeft =
+                ids.isEmpty() && cluster.operations().unfinished().stream().anyMatch(one -> !one.isRunning());
+        return isLeft ? ExitCode.FAILED : ExitCode.OK;
     }
 }

@@ -1,18 +1,14 @@
 package io.nonet.cli.fault;
 
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
-import io.nonet.cli.command.NodeWords;
-import io.nonet.cli.fault.FaultyCluster.FaultCommand;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.NodeWords;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,7 +21,8 @@ public final class LinkCommands {
             header = "Delay, throttle or cut short TCP connections.",
             description = "Affects the TCP connections between two nodes, or between this host and a node, in both"
                     + " directions, and verifies the effect. The host stands for callers on this host: your own,"
-                    + " and nonet's commands too. " + ServiceSides.HELP + " Their open connections are reset first.",
+                    + " and nonet's commands too. " + NetworkCommand.SERVICES
+                    + " Their open connections are reset first.",
             footer = {
                 "  ./nonet slow consul-0 consul-1 --latency 200ms --jitter 50ms",
                 "  ./nonet slow leader:nomad nomad-client-0 --bandwidth 10 --for 1m",
@@ -133,16 +130,13 @@ public final class LinkCommands {
         }
 
         @Override
-        public Integer call() {
-            // Checks the options before it connects to the cluster.
+        protected void checkArguments() {
             how.effect();
-            return super.call();
         }
 
         @Override
-        List<Fault> faults(FaultyCluster cluster) {
-            Scope scope = new Scope(Scope.Protocols.valueOf(protocol.name()), services);
-            return between(cluster, one, scope, how.effect());
+        protected void inject(Operator operator) {
+            between(operator, one, new Scope(Scope.Protocols.valueOf(protocol.name()), services), how.effect());
         }
     }
 
@@ -150,7 +144,7 @@ public final class LinkCommands {
             name = "loss",
             header = "Drop a percentage of the packets between two nodes or services.",
             description = "Drops a percentage of the UDP packets that the gossip of Consul and Nomad uses between two"
-                    + " nodes, in both directions, and measures the loss. " + ServiceSides.HELP
+                    + " nodes, in both directions, and measures the loss. " + NetworkCommand.SERVICES
                     + " It then drops packets of TCP, too.",
             footer = {
                 "  ./nonet loss nomad-server-0 nomad-server-1 --percent 30",
@@ -168,14 +162,13 @@ public final class LinkCommands {
         private int percent;
 
         @Override
-        List<Fault> faults(FaultyCluster cluster) {
-            Scope scope = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
-            return between(cluster, one, scope, new Effect.Loss(percent));
+        protected void inject(Operator operator) {
+            between(operator, one, new Scope(Scope.Protocols.UDP, Scope.Services.ALL), new Effect.Loss(percent));
         }
     }
 
     /** A command that affects the traffic between two nodes. */
-    private abstract static class LinkFaultCommand extends FaultCommand {
+    private abstract static class LinkFaultCommand extends NetworkCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "NODE",
@@ -186,18 +179,14 @@ public final class LinkCommands {
         @Option(names = "--one-way", description = "Affect only traffic from the first node to the second.")
         private boolean oneWay;
 
-        @Mixin
-        private final ServiceSides serviceSides = new ServiceSides();
-
-        final List<Fault> between(FaultyCluster cluster, String one, Scope scope, Effect effect) {
-            List<Fault> ofServices = serviceSides.faults(cluster, List.of(one), List.of(other), oneWay, effect);
-            return ofServices.isEmpty() ? List.of(NetworkFault.of(links(cluster, one), scope, effect)) : ofServices;
-        }
-
-        private Partition links(FaultyCluster cluster, String one) {
-            List<String> from = cluster.nodeNames(one);
-            List<String> to = cluster.nodeNames(other);
-            return oneWay ? Partition.oneWay(from, to) : Partition.split(List.of(from, to));
+        final void between(Operator operator, String one, Scope scope, Effect effect) {
+            if (!isPlain(oneWay)) {
+                network(operator, Optional.of(effect), scope, oneWay).partition(one, other);
+            } else if (effect instanceof Effect.Loss loss) {
+                operator.loss(one, other, loss.percent());
+            } else {
+                operator.slow(one, other, effect);
+            }
         }
     }
 }

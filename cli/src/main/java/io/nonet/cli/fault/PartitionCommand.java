@@ -1,28 +1,18 @@
 package io.nonet.cli.fault;
 
-import io.nonet.chaos.Fault;
+import io.nonet.chaos.Injections;
 import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.LinkFault;
-import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
-import io.nonet.chaos.link.TaskOrder;
-import io.nonet.chaos.link.Way;
-import io.nonet.cli.command.NodeWords;
-import io.nonet.cli.fault.FaultyCluster.FaultCommand;
-import io.nonet.topology.Link;
-import io.nonet.topology.NodeSpec;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.NodeWords;
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Cuts the connections between agents on different sides, open ones too, and verifies that"
                     + " they are cut.",
             "NODE: " + NodeWords.HELP + " Or host for callers on this host: your own, and nonet's commands too.",
-            ServiceSides.HELP,
+            NetworkCommand.SERVICES,
             "Not cut: without --tasks, the traffic of the nodes' tasks; and HTTPS between nodes (port 8501, and port 4646 except"
                     + " among Nomad clients)."
         },
@@ -57,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet partition --links 'leader:nomad>nomad-client-0,consul-1>consul-2'",
             "  ./nonet partition host / leader:consul --service consul"
         })
-public final class PartitionCommand extends FaultCommand {
+public final class PartitionCommand extends NetworkCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "NODE",
@@ -128,32 +118,50 @@ public final class PartitionCommand extends FaultCommand {
     @Option(names = "--tasks", description = "Also cut off the tasks of these nodes.")
     private boolean tasks;
 
-    @Mixin
-    private final ServiceSides serviceSides = new ServiceSides();
-
     private enum Mode {
         DROP,
         REFUSE
     }
 
     @Override
-    List<Fault> faults(FaultyCluster cluster) {
-        Effect effect = mode == Mode.DROP ? new Effect.Drop() : new Effect.Refuse();
+    protected void inject(Operator operator) {
         requireOneKind();
-        List<List<String>> sides = isolate == null ? sides() : List.of(List.of(TaskOrder.ANYONE), List.of(isolate));
-        if (sides.size() != 2 && sides.stream().flatMap(List::stream).anyMatch(ServiceSides::isService)) {
-            throw wrong("expected two sides with / between them, such as service:web / service:db");
+        boolean isPlain = isPlain(oneWay) && mode == Mode.DROP && !tasks;
+        if (isPlain && isolate != null) {
+            operator.isolate(isolate);
+        } else if (isPlain && !words.isEmpty()) {
+            operator.partition(sides());
+        } else {
+            Optional<Effect> effect = mode == Mode.DROP ? Optional.empty() : Optional.of(new Effect.Refuse());
+            Operator.Network network = network(operator, effect, new Scope(protocols, services), oneWay);
+            cut(tasks ? network.withTasks() : network, among.toArray(String[]::new));
         }
-        List<Fault> ofServices =
-                serviceSides.faults(cluster, sides.get(0), sides.get(sides.size() - 1), oneWay, effect);
-        if (!ofServices.isEmpty()) {
-            return ofServices;
+    }
+
+    private void cut(Operator.Network network, String[] nodes) {
+        if (isolate != null) {
+            network.isolate(isolate);
+        } else if (bridge != null) {
+            network.bridge(bridge, nodes);
+        } else if (halves) {
+            network.halves(nodes);
+        } else if (majority) {
+            network.majority(nodes);
+        } else if (ring) {
+            network.ring(nodes);
+        } else if (links.isEmpty()) {
+            network.partition(sides());
+        } else {
+            network.links(links.toArray(String[]::new));
         }
-        LinkFault cut = new LinkFault(partition(cluster), new Scope(protocols, services), effect);
-        if (!tasks) {
+    }
+
+    @Override
+    protected void injected(Injections faults) {
+        super.injected(faults);
+        if (faults.each().get(0).fault() instanceof NetworkFault) {
             terminal.say("Tasks are not affected; --tasks cuts them off, too.");
         }
-        return List.of(tasks ? new TaskPartition(cut) : new NetworkFault(cut));
     }
 
     private boolean isShape() {
@@ -171,93 +179,21 @@ public final class PartitionCommand extends FaultCommand {
                     "nodes by side, or one of --isolate, --halves, --majority, --bridge, --ring, --links",
                     given + " of them");
         }
-        if (oneWay && words.isEmpty()) {
-            throw new TopologyException("--one-way", "two sides", "none");
-        }
         if (!among.isEmpty() && !isShape()) {
             throw new TopologyException("--among", "one of --halves, --majority, --bridge, --ring", "none of them");
         }
     }
 
-    private Partition partition(FaultyCluster cluster) {
-        if (isolate != null) {
-            List<String> inside = cluster.nodeNames(isolate);
-            List<String> outside = allNodes(cluster).stream()
-                    .filter(node -> !inside.contains(node))
-                    .toList();
-            if (outside.isEmpty()) {
-                throw wrong("--isolate: " + isolate + " leaves no other node to be cut off from; name fewer nodes");
-            }
-            return Partition.split(List.of(inside, outside));
-        }
-        if (!links.isEmpty()) {
-            return Partition.links(withNodeNames(links, cluster::nodeNames));
-        }
-        return isShape() ? shape(cluster) : sides(cluster);
-    }
-
-    /** Replaces words such as {@code leader:consul} in links by the names of nodes. */
-    static List<String> withNodeNames(List<String> links, Function<String, List<String>> nodeNames) {
-        Map<String, List<String>> meant = new HashMap<>();
-        List<String> named = new ArrayList<>();
-        for (String link : links) {
-            Way way = Way.parse(link);
-            List<String> senders = meant.computeIfAbsent(way.from(), nodeNames);
-            List<String> receivers = meant.computeIfAbsent(way.to(), nodeNames);
-            // A role may include the node at the other end. If that is all, Way refuses it.
-            boolean isSingle = senders.size() == 1 && receivers.size() == 1;
-            for (String from : senders) {
-                receivers.stream()
-                        .filter(to -> isSingle || !to.equals(from))
-                        .forEach(to -> named.add(new Way(from, to).toString()));
-            }
-        }
-        return named;
-    }
-
-    /** The partition of {@code --halves}, {@code --majority}, {@code --bridge} or {@code --ring}. */
-    private Partition shape(FaultyCluster cluster) {
-        List<String> nodes = among.isEmpty() ? allNodes(cluster) : cluster.nodeNames(String.join(",", among));
-        if (bridge != null) {
-            return Partition.bridge(
-                    nodes,
-                    bridge.equals(Link.HOST)
-                            ? bridge
-                            : cluster.cluster().node(bridge).name());
-        }
-        if (majority) {
-            return Partition.majority(nodes);
-        }
-        return halves ? Partition.halves(nodes) : Partition.ring(nodes);
-    }
-
-    private static List<String> allNodes(FaultyCluster cluster) {
-        return cluster.cluster().topology().nodes().stream().map(NodeSpec::name).toList();
-    }
-
-    /** The words of each side; {@code /} separates the sides. */
-    private List<List<String>> sides() {
+    /** The words of each side, with commas between them; {@code /} separates the sides. */
+    private String[] sides() {
         List<List<String>> sides = new ArrayList<>(List.of(new ArrayList<>()));
         for (String word : words) {
             if (word.equals("/")) {
                 sides.add(new ArrayList<>());
             } else {
-                sides.get(sides.size() - 1).addAll(List.of(word.split(",", -1)));
+                sides.get(sides.size() - 1).add(word);
             }
         }
-        return sides;
-    }
-
-    private Partition sides(FaultyCluster cluster) {
-        List<List<String>> sides = sides().stream()
-                .map(side -> side.isEmpty() ? side : cluster.nodeNames(String.join(",", side)))
-                .toList();
-        if (!oneWay) {
-            return Partition.split(sides);
-        }
-        if (sides.size() != 2) {
-            throw new TopologyException("--one-way", "two sides", Integer.toString(sides.size()));
-        }
-        return Partition.oneWay(sides.get(0), sides.get(1));
+        return sides.stream().map(side -> String.join(",", side)).toArray(String[]::new);
     }
 }

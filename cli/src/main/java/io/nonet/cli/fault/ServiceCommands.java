@@ -1,37 +1,13 @@
 package io.nonet.cli.fault;
 
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.CpuStarvationFault;
-import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.FullClientDisk;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.OpenFilesFault;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.ProcessFault.Action;
-import io.nonet.chaos.SealFault;
-import io.nonet.cli.command.CliCommand.ClusterCommand;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.NodeWords;
-import io.nonet.cli.fault.FaultyCluster.FaultCommand;
+import io.nonet.chaos.Injection;
+import io.nonet.chaos.Injections;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.NamedNode;
-import io.nonet.cluster.Parallel;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.ServiceControl;
-import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Role;
-import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.NodeWords;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,14 +23,8 @@ public final class ServiceCommands {
 
     private ServiceCommands() {}
 
-    /** The faults for the arguments {@code NODE... [SERVICE]}, each once. */
-    private static <F extends Fault> List<F> forEachNode(
-            FaultyCluster cluster, List<String> arguments, BiFunction<NamedNode, @Nullable String, F> fault) {
-        NodeWords words = NodeWords.of(arguments, cluster.cluster().topology());
-        return cluster.cluster().resolve(words.nodes()).stream()
-                .map(node -> fault.apply(node, words.service()))
-                .distinct()
-                .toList();
+    private static String[] array(List<String> words) {
+        return words.toArray(String[]::new);
     }
 
     @Command(
@@ -79,8 +49,8 @@ public final class ServiceCommands {
         private List<String> words = List.of();
 
         @Override
-        List<Fault> faults(FaultyCluster cluster) {
-            return forEachNode(cluster, words, ServiceCommands::kill);
+        protected void inject(Operator operator) {
+            operator.kill(array(words));
         }
     }
 
@@ -99,7 +69,7 @@ public final class ServiceCommands {
                 "  ./nonet restart nomad-client-0 dockerd",
                 "  ./nonet restart nomad-client-0 machine"
             })
-    public static final class Restart extends ClusterCommand {
+    public static final class Restart extends OperatorCommand {
 
         @Parameters(
                 arity = "1..*",
@@ -115,45 +85,27 @@ public final class ServiceCommands {
         @Mixin
         private NoRepair noRepair = new NoRepair();
 
+        private final List<Injection> injected = new CopyOnWriteArrayList<>();
+
         @Override
-        public Integer call() {
-            FaultyCluster cluster = FaultyCluster.find(context, name(), noRepair);
-            Topology topology = cluster.cluster().topology();
-            List<Fault> restarts =
-                    forEachNode(cluster, words, (node, service) -> serviceOrMachine(node, service, Action.RESTART));
-            restarts.forEach(restart -> restart.check(topology));
-            if (isDatacenterOfServers(topology, restarts)) {
-                restarts.forEach(restart -> restart(cluster, List.of(restart)));
-            } else {
-                restart(cluster, restarts);
-            }
-            return ExitCode.OK;
+        protected Cluster connect() {
+            return noRepair.applyTo(super.connect());
         }
 
-        /** Whoever names only a datacenter has not asked for the loss of a quorum. */
-        private boolean isDatacenterOfServers(Topology topology, List<Fault> restarts) {
-            return String.join(",", NodeWords.of(words, topology).nodes()).matches("datacenter:[^,]*")
-                    && restarts.stream()
-                                    .filter(restart -> !isOnlyClient(topology.node(nodeOf(restart))))
-                                    .count()
-                            > 1;
+        @Override
+        public void call(Operator operator) {
+            force.applyTo(operator).restart(array(words));
         }
 
-        private static String nodeOf(Fault restart) {
-            return restart instanceof ProcessFault process ? process.node() : ((MachineFault) restart).node();
+        @Override
+        protected void injected(Injections faults) {
+            injected.addAll(faults.each());
         }
 
-        private void restart(FaultyCluster faulty, List<Fault> restarts) {
-            Cluster cluster = faulty.cluster();
-            Map<NodeSpec, List<Service>> services = new LinkedHashMap<>();
-            for (Fault restart : restarts) {
-                services.computeIfAbsent(cluster.topology().node(nodeOf(restart)), node -> new ArrayList<>())
-                        .addAll(
-                                restart instanceof ProcessFault process
-                                        ? List.of(process.service())
-                                        : List.of(Service.values()));
-            }
-            force.run(cluster, () -> cluster.operations().restarting(services, () -> faulty.injectRestarts(restarts)));
+        @Override
+        protected void interrupted(InterruptHandler handler, Cluster cluster) {
+            handler.awaitStep();
+            FaultCommand.healAtInterrupt(injected, cluster, terminal::say);
         }
     }
 
@@ -176,8 +128,8 @@ public final class ServiceCommands {
         private List<String> words = List.of();
 
         @Override
-        List<Fault> faults(FaultyCluster cluster) {
-            return forEachNode(cluster, words, ServiceCommands::pause);
+        protected void inject(Operator operator) {
+            operator.pause(array(words));
         }
     }
 
@@ -186,7 +138,7 @@ public final class ServiceCommands {
             header = "Resume a paused agent.",
             description = "Ends every pause of a node's service, and verifies that it answers again.",
             footer = {"  ./nonet resume nomad-client-0"})
-    public static final class Resume extends ClusterCommand {
+    public static final class Resume extends OperatorCommand {
 
         @Parameters(
                 arity = "1..*",
@@ -197,58 +149,8 @@ public final class ServiceCommands {
         private List<String> words = List.of();
 
         @Override
-        public Integer call() {
-            FaultyCluster cluster = FaultyCluster.find(context, name());
-            List<ProcessFault> pauses = forEachNode(cluster, words, ServiceCommands::pause);
-            pauses.forEach(pause -> requireService(cluster.cluster().topology(), pause));
-            List<ActiveFault> active = cluster.chaos().active();
-            cluster.healByIds(active.stream()
-                    .filter(fault -> pauses.contains(fault.fault()))
-                    .map(ActiveFault::id)
-                    .toList());
-            Parallel.forEach(
-                    pauses.stream()
-                            .filter(pause -> active.stream()
-                                    .noneMatch(fault -> fault.fault().equals(pause)))
-                            .toList(),
-                    pause -> resumeWithoutFault(cluster, pause));
-            for (ActiveFault left : cluster.chaos().active()) {
-                if (left.fault() instanceof ProcessFault other && other.action() == Action.PAUSE) {
-                    terminal.say("Still paused: " + other.targets().get(0) + ". Resume it by its name, or heal "
-                            + left.id() + ".");
-                }
-            }
-            return ExitCode.OK;
-        }
-
-        private static void requireService(Topology topology, ProcessFault pause) {
-            String label = pause.service().label();
-            List<String> own = Service.of(topology, topology.node(pause.node())).stream()
-                    .filter(one -> one != Service.LINK)
-                    .map(Service::label)
-                    .toList();
-            if (!own.contains(label)) {
-                throw new TopologyException("service of " + pause.node(), String.join(", ", own), label);
-            }
-        }
-
-        private void resumeWithoutFault(FaultyCluster cluster, ProcessFault pause) {
-            String target = pause.targets().get(0);
-            Optional<ActiveFault> starvation = cluster.chaos().active().stream()
-                    .filter(fault -> fault.fault() instanceof CpuStarvationFault starved
-                            && starved.targets().equals(pause.targets()))
-                    .findFirst();
-            ServiceControl services = cluster.cluster().machine(pause.node()).services();
-            if (starvation.isPresent()) {
-                terminal.say(target + " is not paused, but starved; heal "
-                        + starvation.get().id() + ".");
-            } else if (services.isPaused(pause.service())) {
-                // Somebody paused it by hand, or a test did whose record of faults is gone.
-                services.resume(pause.service());
-                terminal.print(target + ": resumed; it was paused, but not by a known fault");
-            } else {
-                terminal.say(target + " is not paused; nothing to resume.");
-            }
+        public void call(Operator operator) {
+            operator.resume(array(words));
         }
     }
 
@@ -288,23 +190,15 @@ public final class ServiceCommands {
         }
 
         @Override
-        List<Fault> faults(FaultyCluster cluster) {
-            return forEachNode(cluster, words, this::fault);
-        }
-
-        Fault fault(NamedNode target, @Nullable String service) {
+        protected void inject(Operator operator) {
             // --full=false does not mean --stall.
             if (how.full == how.stall) {
                 throw wrong("expected one of --full and --stall");
+            } else if (how.full) {
+                operator.fillDisk(array(words));
+            } else {
+                operator.stallDisk(array(words));
             }
-            boolean isClient = isOnlyClient(target.node()) || target.role().equals(Optional.of(Role.NOMAD_CLIENT));
-            if (how.full && ("allocations".equals(service) || (service == null && isClient))) {
-                return new FullClientDisk(target.name());
-            }
-            return new DiskFault(
-                    target.name(),
-                    service(target, service, AGENTS),
-                    how.full ? DiskFault.Failure.FULL : DiskFault.Failure.STALL);
         }
     }
 
@@ -339,23 +233,14 @@ public final class ServiceCommands {
         }
 
         @Override
-        List<Fault> faults(FaultyCluster cluster) {
-            return forEachNode(cluster, words, this::fault);
-        }
-
-        Fault fault(NamedNode target, @Nullable String service) {
+        protected void inject(Operator operator) {
             if (resource.cpu == resource.files) {
                 throw wrong("expected one of --cpu and --files");
+            } else if (resource.cpu) {
+                operator.starveCpu(array(words));
+            } else {
+                operator.starveFiles(array(words));
             }
-            Agent starved = service == null
-                    ? target.agent()
-                    : Arrays.stream(Agent.values())
-                            .filter(agent -> agent.label().equalsIgnoreCase(service))
-                            .findFirst()
-                            .orElseThrow(() -> new TopologyException("service", "consul or nomad", service));
-            return resource.files
-                    ? new OpenFilesFault(target.name(), starved)
-                    : new CpuStarvationFault(target.name(), starved);
         }
     }
 
@@ -367,46 +252,8 @@ public final class ServiceCommands {
             footer = {"  ./nonet seal --for 60s"})
     public static final class Seal extends FaultCommand {
         @Override
-        List<Fault> faults(FaultyCluster cluster) {
-            return List.of(
-                    new SealFault(cluster.cluster().vault().machine().node().name()));
+        protected void inject(Operator operator) {
+            operator.seal();
         }
-    }
-
-    private static boolean isOnlyClient(NodeSpec node) {
-        return node.roles().equals(List.of(Role.NOMAD_CLIENT));
-    }
-
-    public static Fault kill(NamedNode target, @Nullable String service) {
-        return serviceOrMachine(target, service, Action.KILL);
-    }
-
-    public static ProcessFault pause(NamedNode target, @Nullable String service) {
-        return new ProcessFault(target.name(), service(target, service, CAN_PAUSE), Action.PAUSE);
-    }
-
-    /** The fault that kills or restarts a service of a node, or the whole machine if the word is {@code machine}. */
-    private static Fault serviceOrMachine(NamedNode target, @Nullable String word, Action action) {
-        if ("machine".equals(word)) {
-            return new MachineFault(target.name());
-        }
-        return new ProcessFault(
-                target.name(), service(target, word, "consul, nomad, vault, dockerd or machine"), action);
-    }
-
-    /**
-     * The service that the user means. Without a word it is the node's {@linkplain NamedNode#agent agent}.
-     *
-     * @param expected the words that the command accepts, for the message
-     * @throws TopologyException if there is no such service
-     */
-    static Service service(NamedNode node, @Nullable String word, String expected) {
-        if (word == null) {
-            return Service.of(node.agent());
-        }
-        return Arrays.stream(Service.values())
-                .filter(service -> service.label().equals(word))
-                .findFirst()
-                .orElseThrow(() -> new TopologyException("service", expected, word));
     }
 }

@@ -1,26 +1,23 @@
 package io.nonet.cli.launch;
 
-import io.nonet.chaos.Chaos;
-import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.fault.FaultyCluster;
-import io.nonet.cli.fault.Healer;
+import io.nonet.cli.fault.FaultCommand;
 import io.nonet.cli.fault.NoRepair;
+import io.nonet.cli.fault.OperatorCommand;
 import io.nonet.cli.use.ClusterStatus;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.Lease;
-import io.nonet.cluster.Machine;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
-import io.nonet.cluster.Service;
-import io.nonet.topology.Agent;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.NodeWords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code nonet stop} and {@code nonet start}. */
 public final class PowerCommands {
@@ -28,40 +25,63 @@ public final class PowerCommands {
 
     @Command(
             name = "stop",
-            header = "Stop a cluster, and keep its data.",
-            description = "Stops the agents of all nodes, then their machines. Jobs, keys and logs stay on disk: nonet"
-                    + " start brings them back, nonet down removes them. Safe to repeat.",
-            footer = {"  ./nonet stop", "  ./nonet stop --name other"})
-    public static final class Stop extends ClusterCommand {
+            header = "Stop a cluster and keep its data, or stop an agent until it is healed.",
+            description = {
+                "Stops the agents of all nodes, then their machines. Jobs, keys and logs stay on disk: nonet"
+                        + " start brings them back, nonet down removes them. Safe to repeat.",
+                "With NODE it stops only one service of each node, with the signal of nonet restart. That is a fault: the service stays down until"
+                        + " nonet heal."
+            },
+            footer = {
+                "  ./nonet stop",
+                "  ./nonet stop --name other",
+                "  ./nonet stop leader:consul",
+                "  ./nonet stop nomad-client-0 consul --for 20s"
+            })
+    public static final class Stop extends FaultCommand {
+        @Parameters(
+                arity = "0..*",
+                paramLabel = "[" + NodeWords.LABEL + "]",
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {
+                    NodeWords.HELP + " Default: the whole cluster.",
+                    "SERVICE: consul, nomad, vault or dockerd. Default: as for nonet kill."
+                })
+        private List<String> words = List.of();
+
         @Override
-        public Integer call() {
-            List<Machine> up = context.open(name()).machines().stream()
-                    .filter(machine -> machine.isUp() || machine.silence().isPresent())
-                    .toList();
-            if (!up.isEmpty()) {
-                terminal.say("nonet: stopping " + HumanText.count(up.size(), "machine") + " ...");
+        protected void checkArguments() {
+            if (words.isEmpty() && isGiven("--for")) {
+                throw wrong("--for: expected with NODE; nonet start starts a whole cluster again");
             }
-            Parallel.forEach(up, this::stop);
-            terminal.print("Stopped cluster " + name() + ": " + HumanText.count(up.size(), "machine") + ".");
-            if (context.isOnDigitalOcean(name())) {
+        }
+
+        @Override
+        protected Cluster connect() {
+            return words.isEmpty() ? context.open(name()) : super.connect();
+        }
+
+        @Override
+        protected boolean tellsNewPorts() {
+            return false;
+        }
+
+        @Override
+        protected void inject(Operator operator) {
+            if (words.isEmpty()) {
+                operator.stopCluster();
+            } else {
+                operator.stop(words.toArray(String[]::new));
+            }
+        }
+
+        @Override
+        protected int finished(Cluster cluster) {
+            if (words.isEmpty() && context.isOnDigitalOcean(name())) {
                 terminal.say("Its droplets still cost the same, until nonet down.");
             }
             return ExitCode.OK;
-        }
-
-        private void stop(Machine machine) {
-            try {
-                if (machine.node().role().runsNomad()) {
-                    machine.services().stop(Service.NOMAD);
-                }
-                if (machine.node().runs(Agent.CONSUL)) {
-                    machine.services().stop(Service.CONSUL);
-                }
-            } catch (MachineException e) {
-                // Such as an agent whose disk hangs.
-                terminal.say("nonet: an agent of " + machine.node().name() + " does not end; powering its machine off");
-            }
-            machine.powerOff();
         }
     }
 
@@ -74,18 +94,12 @@ public final class PowerCommands {
                 "Expired certificates are renewed for three days. The cluster keeps its ports on this host."
             },
             footer = {"  ./nonet start", "  ./nonet start --name other"})
-    public static final class Start extends ClusterCommand {
+    public static final class Start extends OperatorCommand {
         @Mixin
         private NoRepair noRepair = new NoRepair();
 
-        private final Healer.Commands commands;
-
-        public Start(Healer.Commands commands) {
-            this.commands = commands;
-        }
-
         @Override
-        public Integer call() {
+        protected Cluster connect() {
             String name = name();
             ClusterLauncher launcher = context.launcherOf(name);
             ProvisionedCluster found = launcher.find(name);
@@ -96,9 +110,18 @@ public final class PowerCommands {
                 terminal.say("nonet: the certificates " + HumanText.expiry(expired.get(), now) + "; renewing them");
                 launcher.renew(found);
             }
-            new Healer(context, name, commands, noRepair, Chaos::startAndHealAll)
-                    .run()
-                    .ifPresent(FaultyCluster::awaitReady);
+            return noRepair.applyTo(context.openUnexpired(name));
+        }
+
+        @Override
+        public void call(Operator operator) {
+            operator.startCluster();
+        }
+
+        @Override
+        protected int finished(Cluster cluster) {
+            String name = name();
+            Instant now = context.clock().instant();
             ClusterStatus status = ClusterStatus.of(context, name);
             UpCommand.statusAndNextSteps(status, now, context.isOnDigitalOcean(name))
                     .forEach(terminal::print);

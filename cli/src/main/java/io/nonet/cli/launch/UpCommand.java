@@ -5,7 +5,6 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.dashboard.DashboardCommand;
-import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
@@ -156,7 +155,7 @@ public final class UpCommand extends CliCommand {
         if (dashboard && !dryRun) {
             // With --json, standard output has only the JSON object.
             DashboardCommand.show(
-                    FaultyCluster.find(context, topology.name()), 0, false, json ? terminal::say : terminal::print);
+                    context, context.attach(topology.name()), 0, false, json ? terminal::say : terminal::print);
         }
         return ExitCode.OK;
     }

@@ -1,30 +1,23 @@
 package io.nonet.cli.operate;
 
 import io.nonet.cli.fault.Force;
-import io.nonet.cluster.Cluster;
-import io.nonet.pipeline.internal.host.InterruptHandler;
+import io.nonet.operator.Operator;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** A command that runs {@linkplain io.nonet.cluster.Operations operations}. It succeeds only if Consul and Nomad have leaders afterwards. */
-abstract class ChangeCommand extends OperatorCommand {
+/** A command that follows the rules of {@linkplain io.nonet.cluster.Operations operations}, unless it is forced. */
+abstract class ChangeCommand extends SoleCommand {
     @Mixin
     private Force force = new Force();
 
     @Override
-    final void run(Cluster cluster, InterruptHandler handler) {
-        force.run(cluster, () -> change(cluster, handler));
-        cluster.operations().awaitLeaders();
+    public final void call(Operator operator) {
+        change(force.applyTo(operator));
     }
 
-    final boolean isForced() {
-        return force.isGiven();
-    }
+    abstract void change(Operator operator);
 
-    /** @param handler its steps are finished even after Ctrl-C */
-    abstract void change(Cluster cluster, InterruptHandler handler);
-
-    /** If faults or machines that are off keep the cluster from being ready, says so, and waits only for the servers that work. */
-    final void awaitReady(Cluster cluster) {
-        faulty(cluster).awaitAsReadyAsPossible(force.isGiven());
+    static String[] array(List<String> words) {
+        return words.toArray(String[]::new);
     }
 }

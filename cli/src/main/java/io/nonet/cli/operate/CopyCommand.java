@@ -1,16 +1,15 @@
 package io.nonet.cli.operate;
 
-import io.nonet.cli.command.CliCommand.ClusterCommand;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.NodeWords;
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.cli.fault.OperatorCommand;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.NodeCopy;
-import io.nonet.cluster.Parallel;
 import io.nonet.observe.FileErrors;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.NodeWords;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
-import io.nonet.topology.NodeSpec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet cp nomad-server-0:/var/lib/nomad/server/keystore .",
             "  ./nonet cp consul-1:/var/log/nonet logs"
         })
-public final class CopyCommand extends ClusterCommand {
+public final class CopyCommand extends OperatorCommand {
     private static final String WORD = "(?:(?:leader|followers?|datacenter):)?[a-z0-9][a-z0-9-]*";
 
     /** A local path with a colon begins with a dot or a slash. */
@@ -50,44 +49,60 @@ public final class CopyCommand extends ClusterCommand {
     }
 
     @Override
-    public Integer call() {
-        boolean uploads = ON_NODE.matcher(to).matches();
-        Matcher remote = ON_NODE.matcher(uploads ? to : from);
-        if (!remote.matches() || (uploads && ON_NODE.matcher(from).matches())) {
-            throw wrong("expected NODE:/PATH as exactly one of FROM and TO; write a local name with a colon as ./NAME");
-        }
+    protected void checkArguments() {
+        Matcher remote = remote();
         if (!remote.group(2).startsWith("/")) {
             throw wrong("expected an absolute path after " + remote.group(1) + ":, found '" + remote.group(2) + "'");
         }
-        Cluster cluster = context.open(name());
-        List<NodeSpec> nodes = cluster.nodes(remote.group(1));
-        for (NodeSpec node : nodes) {
-            if (!cluster.machine(node).isUp()) {
-                throw new MachineException(node.name(), "its machine is down; see ./nonet status" + nameOption(name()));
-            }
-        }
-        String path = remote.group(2);
-        Parallel.forEach(nodes, node -> {
-            NodeCopy copy = NodeCopy.on(cluster, node);
-            try {
-                if (uploads) {
-                    copy.upload(Path.of(from), path);
-                } else {
-                    download(copy, path, nodes.size() == 1 ? to : Path.of(to, node.name()) + "/");
-                }
-            } catch (IOException e) {
-                throw new WrongFileException("Cannot copy " + from + " to " + to + ": " + FileErrors.reason(e), e);
-            }
-        });
-        return ExitCode.OK;
     }
 
-    private void download(NodeCopy copy, String path, String local) throws IOException {
-        if (local.endsWith("/")) {
-            Files.createDirectories(Path.of(local));
+    private boolean uploads() {
+        return ON_NODE.matcher(to).matches();
+    }
+
+    private Matcher remote() {
+        Matcher remote = ON_NODE.matcher(uploads() ? to : from);
+        if (!remote.matches() || (uploads() && ON_NODE.matcher(from).matches())) {
+            throw wrong("expected NODE:/PATH as exactly one of FROM and TO; write a local name with a colon as ./NAME");
         }
-        warn(copy.download(path, Path.of(local)).stream()
-                .map(left -> "left out " + left + ", which is neither a file nor a folder")
-                .toList());
+        return remote;
+    }
+
+    @Override
+    protected Cluster connect() {
+        return context.open(name());
+    }
+
+    @Override
+    protected boolean tellsNewPorts() {
+        return false;
+    }
+
+    @Override
+    protected void run(Cluster cluster, Operator operator) {
+        try {
+            if (!uploads() && to.endsWith("/")) {
+                Files.createDirectories(Path.of(to));
+            }
+            call(operator);
+        } catch (IOException e) {
+            throw failed(e);
+        } catch (UncheckedIOException e) {
+            throw failed(requireNonNull(e.getCause()));
+        }
+    }
+
+    private WrongFileException failed(IOException cause) {
+        return new WrongFileException("Cannot copy " + from + " to " + to + ": " + FileErrors.reason(cause), cause);
+    }
+
+    @Override
+    public void call(Operator operator) {
+        Matcher remote = remote();
+        if (uploads()) {
+            operator.upload(Path.of(from), remote.group(1), remote.group(2));
+        } else {
+            operator.download(remote.group(1), remote.group(2), Path.of(to));
+        }
     }
 }

@@ -1,20 +1,11 @@
 package io.nonet.cli.operate;
 
-import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand;
-import io.nonet.cli.command.NodeWords;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.UnfinishedOperation;
-import io.nonet.pipeline.internal.host.InterruptHandler;
-import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Role;
-import io.nonet.topology.Topology;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.NodeWords;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,57 +28,6 @@ public final class NodeCommand extends CliCommand {
         throw wrong("expected add, remove, replace or wipe after node");
     }
 
-    /** A change that Ctrl-C does not cut short, and that faults follow. */
-    private abstract static class Change extends ChangeCommand {
-        final void step(Cluster cluster, InterruptHandler handler, List<NodeSpec> nodes, Consumer<NodeChanges> change) {
-            handler.step(() -> {
-                Chaos.on(cluster).following(nodes, () -> change.accept(NodeChanges.on(cluster)));
-                return nodes;
-            });
-        }
-
-        /**
-         * Changes nodes one by one, as one operation. The one that an interrupt has left half done comes first.
-         *
-         * @param done nodes that an interrupted run of the command has finished, although it could not record that
-         */
-        final void each(
-                Cluster cluster,
-                String command,
-                List<String> options,
-                List<NodeSpec> nodes,
-                List<String> done,
-                Consumer<NodeSpec> change) {
-            List<String> open = unfinishedNodes(cluster);
-            List<NodeSpec> inOrder = nodes.stream()
-                    .sorted(Comparator.comparing(node -> !open.contains(node.name())))
-                    .toList();
-            List<String> names = inOrder.stream().map(NodeSpec::name).toList();
-            UnfinishedOperation whole = UnfinishedOperation.of(
-                    command,
-                    Stream.concat(names.stream(), done.stream()).toList(),
-                    Stream.concat(names.stream(), options.stream()).toList());
-            cluster.operations()
-                    .asOne(
-                            whole,
-                            () -> inOrder.forEach(node -> {
-                                change.accept(node);
-                                awaitReady(cluster);
-                            }));
-        }
-
-        static List<String> unfinishedNodes(Cluster cluster) {
-            return cluster.operations().unfinished().stream()
-                    .filter(operation -> operation.arguments().get(0).equals("node"))
-                    .flatMap(operation -> operation.subjects().stream())
-                    .toList();
-        }
-
-        final String withAddress(Cluster cluster, NodeSpec node) {
-            return node.name() + " at " + cluster.machine(node).address();
-        }
-    }
-
     @Command(
             name = "add",
             header = "Add a node.",
@@ -95,23 +35,15 @@ public final class NodeCommand extends CliCommand {
                     "Adds a node with the next free number and a new address, and waits until the cluster is ready with it. It gets"
                             + " the settings, versions and configuration files of the node that it is like.",
             footer = {"  ./nonet node add consul-server", "  ./nonet node add node-0      one more like this"})
-    static final class Add extends Change {
+    static final class Add extends ChangeCommand {
         @Parameters(
                 paramLabel = "ROLE|NODE",
                 description = "consul-server, nomad-server or nomad-client; or a node that the new one is like.")
         private String like = "";
 
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
-            step(cluster, handler, List.of(), changes -> {
-                NodeSpec added = Stream.of(Role.values())
-                        .filter(role -> role.label().equals(like))
-                        .findFirst()
-                        .map(changes::add)
-                        .orElseGet(() -> changes.add(cluster.node(like)));
-                terminal.print("Added " + withAddress(cluster, added) + ".");
-            });
-            awaitReady(cluster);
+        void change(Operator operator) {
+            operator.addNode(like);
         }
     }
 
@@ -122,7 +54,7 @@ public final class NodeCommand extends CliCommand {
                     "Removes nodes one by one, with their data. A node that works is drained for up to 30 s, and its agents leave."
                             + " For one that is off, the others are told that it is gone. The last server stays.",
             footer = {"  ./nonet node remove nomad-client-2", "  ./nonet node remove consul-3 nomad-server-3"})
-    static final class Remove extends Change {
+    static final class Remove extends ChangeCommand {
         @Parameters(
                 split = ",",
                 arity = "1..*",
@@ -132,24 +64,8 @@ public final class NodeCommand extends CliCommand {
         private List<String> words = new ArrayList<>();
 
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
-            List<String> done = unfinishedNodes(cluster).isEmpty() ? List.of() : removedEarlier(cluster.topology());
-            List<NodeSpec> nodes = nodes(
-                    cluster, words.stream().filter(word -> !done.contains(word)).toList());
-            NodeChanges.on(cluster).requireRemovable(nodes);
-            each(cluster, "node remove", List.of(), nodes, done, node -> {
-                step(cluster, handler, List.of(node), changes -> changes.remove(node));
-                terminal.print("Removed " + node.name() + ".");
-            });
-        }
-
-        private List<String> removedEarlier(Topology topology) {
-            return topology.earlierNodes().stream()
-                    .flatMap(List::stream)
-                    .filter(node -> !topology.nodes().contains(node))
-                    .map(NodeSpec::name)
-                    .filter(words::contains)
-                    .toList();
+        void change(Operator operator) {
+            operator.removeNodes(array(words));
         }
     }
 
@@ -164,7 +80,7 @@ public final class NodeCommand extends CliCommand {
                 "  ./nonet node replace consul-server --new-address",
                 "  ./nonet node replace nomad-server-1 --new-address --keep-data"
             })
-    static final class Replace extends Change {
+    static final class Replace extends ChangeCommand {
         @Parameters(
                 arity = "1..*",
                 paramLabel = "NODE",
@@ -179,19 +95,15 @@ public final class NodeCommand extends CliCommand {
         private boolean keepData;
 
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
-            NodeChanges.Address address = newAddress ? NodeChanges.Address.NEW : NodeChanges.Address.SAME;
-            NodeChanges.Data data = keepData ? NodeChanges.Data.KEPT : NodeChanges.Data.NONE;
-            List<NodeSpec> nodes = nodes(cluster, words);
-            nodes.forEach(node -> NodeChanges.on(cluster).requireReplaceable(node, data));
-            List<String> options = Stream.of("--new-address", "--keep-data")
-                    .filter(this::isGiven)
-                    .toList();
-            each(cluster, "node replace", options, nodes, List.of(), node -> {
-                step(cluster, handler, List.of(node), changes -> changes.replace(node, address, data));
-                terminal.print("Replaced " + withAddress(cluster, node) + ", " + (keepData ? "with" : "without")
-                        + " its data.");
-            });
+        void change(Operator operator) {
+            if (newAddress || keepData) {
+                operator.replaceNodes(
+                        newAddress ? NodeChanges.Address.NEW : NodeChanges.Address.SAME,
+                        keepData ? NodeChanges.Data.KEPT : NodeChanges.Data.NONE,
+                        array(words));
+            } else {
+                operator.replaceNodes(array(words));
+            }
         }
     }
 
@@ -202,7 +114,7 @@ public final class NodeCommand extends CliCommand {
                     "Reboots nodes, ALL AT ONCE, with empty data folders of Consul and Nomad. Their machines, addresses, configuration"
                             + " and host volumes stay. WIPING ALL SERVERS OF A SYSTEM LOSES ALL THAT IT HAS STORED.",
             footer = {"  ./nonet node wipe consul-2", "  ./nonet node wipe consul-server nomad-server"})
-    static final class Wipe extends Change {
+    static final class Wipe extends ChangeCommand {
         @Parameters(
                 arity = "1..*",
                 paramLabel = "NODE",
@@ -211,11 +123,8 @@ public final class NodeCommand extends CliCommand {
         private List<String> words = new ArrayList<>();
 
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
-            List<NodeSpec> nodes = nodes(cluster, words);
-            step(cluster, handler, nodes, changes -> changes.wipe(nodes));
-            terminal.print("Wiped " + names(nodes) + ".");
-            awaitReady(cluster);
+        void change(Operator operator) {
+            operator.wipeNodes(array(words));
         }
     }
 }

@@ -1,23 +1,17 @@
 package io.nonet.cli.operate;
 
 import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.NodeWords;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.GossipRotation;
-import io.nonet.cluster.UnfinishedOperation;
-import io.nonet.pipeline.internal.host.InterruptHandler;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.NodeWords;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.pki.ClusterSecrets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,34 +45,16 @@ public final class RotateCommand extends CliCommand {
         @Option(names = "--agent", paramLabel = "AGENT", description = "consul or nomad. Default: both.")
         private @Nullable Agent agent;
 
+        private List<NodeSpec> leftBehind = List.of();
+
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
-            List<AgentSystem> systems = agent == null
-                    ? cluster.systems()
-                    : List.of(agent == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem());
-            Set<NodeSpec> away = new LinkedHashSet<>();
-            UnfinishedOperation whole = UnfinishedOperation.of(
-                    "rotate gossip",
-                    systems.stream().map(system -> system.agent().title()).toList(),
-                    agent == null ? List.of() : List.of("--agent", agent.label()));
-            cluster.operations().asOne(whole, () -> {
-                // Before the first key changes.
-                systems.stream().skip(1).forEach(system -> GossipRotation.on(cluster, system)
-                        .requireAllMembers());
-                for (AgentSystem system : systems) {
-                    GossipRotation rotation = GossipRotation.on(cluster, system);
-                    rotation.run();
-                    terminal.print(system.agent().title() + " has a new gossip key.");
-                    // A fault may also have begun meanwhile.
-                    if (isForced() || !cluster.directory().activeFaults().isEmpty()) {
-                        away.addAll(rotation.away());
-                    }
-                }
-            });
-            if (!away.isEmpty()) {
-                leftBroken("these nodes have missed the new key, and cannot come back: " + names(List.copyOf(away))
-                        + ".\n  What to do: give them new machines with nonet node replace, without --keep-data.");
-            }
+        void change(Operator operator) {
+            leftBehind = agent == null ? operator.rotateGossip() : operator.rotateGossip(agent);
+        }
+
+        @Override
+        protected int finished(Cluster cluster) {
+            return leftBehind.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
@@ -113,7 +89,7 @@ public final class RotateCommand extends CliCommand {
         private boolean reload;
 
         @Override
-        void checkArguments() {
+        protected void checkArguments() {
             if (lifetime != null && lifetime.toSeconds() < 10) {
                 throw wrong("--lifetime: expected at least 10s, in which the agents can load it, found "
                         + HumanText.duration(lifetime));
@@ -121,15 +97,15 @@ public final class RotateCommand extends CliCommand {
         }
 
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
-            List<NodeSpec> nodes = words.isEmpty() ? cluster.topology().nodes() : nodes(cluster, words);
-            CertificateRotation.on(cluster)
-                    .renew(
-                            nodes,
-                            Optional.ofNullable(lifetime),
-                            reload ? CertificateRotation.Nomad.RELOAD : CertificateRotation.Nomad.RESTART);
-            terminal.print("New certificates" + (lifetime == null ? "" : " for " + HumanText.duration(lifetime)) + ": "
-                    + names(nodes) + ".");
+        void change(Operator operator) {
+            var how = reload ? CertificateRotation.Nomad.RELOAD : CertificateRotation.Nomad.RESTART;
+            if (lifetime != null) {
+                operator.rotateCertificates(lifetime, how, array(words));
+            } else if (reload) {
+                operator.rotateCertificates(how, array(words));
+            } else {
+                operator.rotateCertificates(array(words));
+            }
         }
     }
 
@@ -142,10 +118,14 @@ public final class RotateCommand extends CliCommand {
             footer = {"  ./nonet rotate ca"})
     static final class Ca extends ChangeCommand {
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
-            CertificateRotation.on(cluster).replaceAuthority(ClusterSecrets.DEFAULT_LIFETIME);
-            terminal.print("Cluster " + name() + " has a new certificate authority.");
+        void change(Operator operator) {
+            operator.rotateCa();
+        }
+
+        @Override
+        protected int finished(Cluster cluster) {
             terminal.say("Shells with nonet env have it already. For a browser, run nonet ui again.");
+            return ExitCode.OK;
         }
     }
 }

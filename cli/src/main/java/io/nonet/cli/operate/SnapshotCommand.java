@@ -1,16 +1,13 @@
 package io.nonet.cli.operate;
 
 import io.nonet.cli.command.CliCommand;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Snapshots;
-import io.nonet.pipeline.internal.host.InterruptHandler;
+import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,7 +34,7 @@ public final class SnapshotCommand extends CliCommand {
                     "Writes consul.snap, nomad.snap and Nomad's keystore. They have all secrets of the cluster, so only you can read"
                             + " them. Vault's data is not saved.",
             footer = {"  ./nonet snapshot save backup", "  consul snapshot inspect backup/consul.snap"})
-    static final class Save extends OperatorCommand {
+    static final class Save extends SoleCommand {
         @Parameters(paramLabel = "FOLDER", description = "It is created.")
         private Path folder = Path.of("");
 
@@ -45,7 +42,7 @@ public final class SnapshotCommand extends CliCommand {
         private boolean force;
 
         @Override
-        void checkArguments() {
+        protected void checkArguments() {
             if (Files.exists(folder) && !Files.isDirectory(folder)) {
                 throw wrong("FOLDER: " + folder + " is a file");
             }
@@ -55,9 +52,8 @@ public final class SnapshotCommand extends CliCommand {
         }
 
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
-            Snapshots.on(cluster).save(folder);
-            cluster.topology().agents().forEach(agent -> terminal.print("Saved " + Snapshots.file(folder, agent)));
+        public void call(Operator operator) {
+            (force ? operator.forced() : operator).saveSnapshot(folder);
         }
     }
 
@@ -99,22 +95,23 @@ public final class SnapshotCommand extends CliCommand {
         }
 
         @Override
-        void checkArguments() {
+        protected void checkArguments() {
             if (paths.stream().anyMatch(Files::isDirectory) && (paths.size() > 1 || keystore != null)) {
                 throw wrong("expected either a folder, or files with or without --keystore");
             }
         }
 
         @Override
-        void change(Cluster cluster, InterruptHandler handler) {
+        void change(Operator operator) {
             Snapshots.ForeignJobs jobs = startJobs ? Snapshots.ForeignJobs.STARTED : Snapshots.ForeignJobs.STOPPED;
-            if (Files.isDirectory(paths.get(0))) {
-                Snapshots.on(cluster).restore(paths.get(0), jobs);
+            Path[] files = paths.toArray(Path[]::new);
+            if (keystore != null) {
+                operator.restoreSnapshotWithKeystore(jobs, keystore, files);
+            } else if (startJobs) {
+                operator.restoreSnapshot(jobs, files);
             } else {
-                Snapshots.on(cluster).restore(paths, Optional.ofNullable(keystore), jobs);
+                operator.restoreSnapshot(files);
             }
-            terminal.print("Restored " + paths.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
-            awaitReady(cluster);
         }
     }
 }

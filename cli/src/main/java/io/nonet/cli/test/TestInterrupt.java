@@ -1,8 +1,8 @@
 package io.nonet.cli.test;
 
+import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.Terminal;
-import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.util.Optional;
@@ -63,7 +63,7 @@ public final class TestInterrupt {
             Thread.currentThread().interrupt();
         }
         try {
-            cluster.ifPresent(name -> FaultyCluster.find(context, name).chaos().healAll());
+            cluster.ifPresent(name -> Chaos.on(context.attach(name)).healAll());
         } catch (EnvironmentUnusableException e) {
             terminal.say("nonet: " + e.getMessage());
         }

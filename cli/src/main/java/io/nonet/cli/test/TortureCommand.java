@@ -11,8 +11,8 @@ import io.nonet.chaos.workload.Workload;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.fault.NoRepair;
+import io.nonet.cli.fault.Undisturbed;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cluster.Cluster;
@@ -273,7 +273,7 @@ public final class TortureCommand extends ClusterCommand {
         }
         SoleUse use = SoleUse.begin(cluster.directory());
         try {
-            FaultyCluster.requireNoFaults(cluster);
+            Undisturbed.require(cluster);
             // Earlier problems would be blamed on the schedule.
             cluster.readiness().await(READY_BEFORE);
             String command = repeatCommand(cluster, scheduleOptions());

@@ -16,7 +16,6 @@ import io.nonet.chaos.workload.Workload;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
-import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.test.TortureOutcome.Failure;
 import io.nonet.cli.test.TortureOutcome.WorkloadResult;
@@ -29,6 +28,7 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Help;
+import io.nonet.operator.internal.Limits;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.reports.model.Words;
@@ -202,7 +202,7 @@ final class TortureRunner implements AutoCloseable {
         String step = "run a schedule of " + HumanText.count(schedule.entries().size(), "fault");
         long start = timeline.nanos();
         timeline.record(Step.started(step));
-        ScheduleResult result = nemesis.run(schedule, FaultyCluster.RECOVERY_LIMIT, event -> {
+        ScheduleResult result = nemesis.run(schedule, Limits.RECOVERY, event -> {
             handler.blockIfEnding();
             terminal.print(TortureOutcome.line(event));
             Optional.ofNullable(EXPECTED.get(event.what()))
@@ -220,9 +220,7 @@ final class TortureRunner implements AutoCloseable {
         String after = " after " + Words.seconds(result.recovery().toNanos());
         timeline.record(Check.of(
                 "the cluster is ready again within "
-                        + cluster.readiness()
-                                .withSlack(FaultyCluster.RECOVERY_LIMIT)
-                                .toSeconds() + " s",
+                        + cluster.readiness().withSlack(Limits.RECOVERY).toSeconds() + " s",
                 result.unready().isEmpty(),
                 "no problems",
                 (result.unready().isEmpty() ? "no problems" : String.join("; ", result.unready())) + after));
@@ -301,7 +299,7 @@ final class TortureRunner implements AutoCloseable {
             return false;
         }
         try {
-            cluster.readiness().recover(FaultyCluster.RECOVERY_LIMIT);
+            cluster.readiness().recover(Limits.RECOVERY);
         } catch (NotReadyException e) {
             terminal.say("nonet: cannot continue shrinking: " + e.getMessage());
             givenUp = true;

@@ -3,7 +3,7 @@ package io.nonet.cli.trial;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
-import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cli.fault.Undisturbed;
 import io.nonet.cli.test.TestInterrupt;
 import io.nonet.cli.test.UserCheck;
 import io.nonet.cluster.Cluster;
@@ -50,7 +50,7 @@ record TerminalFrontend(CliContext context, TrialProgress.Detail detail) impleme
     @Override
     public Cluster open(String name) {
         Cluster cluster = context.open(name);
-        FaultyCluster.requireNoFaults(cluster);
+        Undisturbed.require(cluster);
         return cluster;
     }
 

@@ -3,11 +3,9 @@ package io.nonet.cli.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.chaos.Chaos;
 import io.nonet.cli.TestingMachine;
 import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -33,8 +31,7 @@ class DashboardClusterTest {
                 new CliContext(TestingTerminal.plain().terminal(), Clock.systemUTC(), folder, Map.of(), () -> {
                     throw new EnvironmentUnusableException("No engine.", "Start one.");
                 });
-        FaultyCluster faulty = new FaultyCluster(context, cluster, Chaos.on(cluster));
-        try (DashboardCluster shown = new DashboardCluster(faulty)) {
+        try (DashboardCluster shown = new DashboardCluster(context, cluster)) {
             assertThat(shown.nodes(List.of(seen("alive"))).path("ready").asBoolean())
                     .isTrue();
             JsonNode failed = shown.nodes(List.of(seen("failed")));

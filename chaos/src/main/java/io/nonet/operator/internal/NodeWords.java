@@ -1,4 +1,4 @@
-package io.nonet.cli.command;
+package io.nonet.operator.internal;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.Role;

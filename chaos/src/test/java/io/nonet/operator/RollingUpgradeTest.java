@@ -1,4 +1,4 @@
-package io.nonet.cli.launch;
+package io.nonet.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class UpgradeCommandTest {
+class RollingUpgradeTest {
     private static final Topology NINE = Topology.nineNodes();
 
     @Test
@@ -32,7 +32,7 @@ class UpgradeCommandTest {
                 NINE.nodes().stream().filter(node -> agent.runsOn(node.role())).toList());
         List<String> order = new ArrayList<>();
         while (!left.isEmpty()) {
-            NodeSpec next = UpgradeCommand.next(agent, left, () -> NINE.node(leader));
+            NodeSpec next = RollingUpgrade.next(agent, left, () -> NINE.node(leader));
             order.add(next.name());
             left.remove(next);
         }

@@ -1,4 +1,4 @@
-package io.nonet.cli.command;
+package io.nonet.operator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,34 @@
+package io.nonet.operator;
+
+import io.nonet.client.nomad.DrainSpec;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
+import io.nonet.operator.internal.Words;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.topology.TopologyException;
+import java.util.List;
+
+/** Drains clients, and gives them work again. */
+record Drains(Session session) {
+    void drain(DrainSpec how, List<String> words) {
+        Cluster cluster = session.cluster();
+        List<NodeSpec> clients = session.nodes(words);
+        List<NodeSpec> others =
+                clients.stream().filter(node -> !node.is(Role.NOMAD_CLIENT)).toList();
+        if (!others.isEmpty()) {
+            throw new TopologyException(
+                    "drain",
+                    "Nomad clients, which are " + Words.names(cluster.topology().nomadClients()),
+                    Words.names(others));
+        }
+        session.withSteps(() -> Parallel.forEach(clients, client -> cluster.drain(client, how)));
+        session.listener().result("Drained " + Words.names(clients) + ".");
+    }
+
+    /** Ends those that Nonet has begun, and no drain of the user's. */
+    void end() {
+        session.cluster().endDrains().forEach(client -> session.listener()
+                .result("also restored: " + client.name() + " is eligible again"));
+    }
+}

@@ -1,0 +1,134 @@
+package io.nonet.operator;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.UnfinishedOperation;
+import io.nonet.operator.internal.Words;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Adds, removes, replaces and wipes nodes. An interrupt cuts no change of a machine short, and the faults follow each. */
+record NodeOperations(Session session) {
+    NodeSpec add(String like) {
+        return session.change(() -> {
+            List<NodeSpec> added = new ArrayList<>();
+            step(List.of(), changes -> {
+                added.add(Stream.of(Role.values())
+                        .filter(role -> role.label().equals(like))
+                        .findFirst()
+                        .map(changes::add)
+                        .orElseGet(() -> changes.add(cluster().node(like))));
+                session.listener().result("Added " + withAddress(added.get(0)) + ".");
+            });
+            new Recovery(session).awaitAsReadyAsPossible();
+            return added.get(0);
+        });
+    }
+
+    void remove(List<String> given) {
+        List<String> words = Session.requireAny(given).stream()
+                .flatMap(word -> Stream.of(word.split(",", -1)))
+                .toList();
+        session.change(() -> {
+            List<String> done = unfinishedNodes().isEmpty() ? List.of() : removedEarlier(words);
+            List<NodeSpec> nodes = cluster()
+                    .nodes(words.stream().filter(word -> !done.contains(word)).toArray(String[]::new));
+            NodeChanges.on(cluster()).requireRemovable(nodes);
+            each("node remove", List.of(), nodes, done, node -> {
+                step(List.of(node), changes -> changes.remove(node));
+                session.listener().result("Removed " + node.name() + ".");
+            });
+        });
+    }
+
+    private List<String> removedEarlier(List<String> words) {
+        Topology topology = cluster().topology();
+        return topology.earlierNodes().stream()
+                .flatMap(List::stream)
+                .filter(node -> !topology.nodes().contains(node))
+                .map(NodeSpec::name)
+                .filter(words::contains)
+                .toList();
+    }
+
+    void replace(NodeChanges.Address address, NodeChanges.Data data, List<String> words) {
+        boolean keepsData = data == NodeChanges.Data.KEPT;
+        List<String> options = new ArrayList<>();
+        if (address == NodeChanges.Address.NEW) {
+            options.add("--new-address");
+        }
+        if (keepsData) {
+            options.add("--keep-data");
+        }
+        session.change(() -> {
+            List<NodeSpec> nodes = session.nodes(words);
+            nodes.forEach(node -> NodeChanges.on(cluster()).requireReplaceable(node, data));
+            each("node replace", options, nodes, List.of(), node -> {
+                step(List.of(node), changes -> changes.replace(node, address, data));
+                session.listener()
+                        .result("Replaced " + withAddress(node) + ", " + (keepsData ? "with" : "without")
+                                + " its data.");
+            });
+        });
+    }
+
+    void wipe(List<String> words) {
+        session.change(() -> {
+            List<NodeSpec> nodes = session.nodes(words);
+            step(nodes, changes -> changes.wipe(nodes));
+            session.listener().result("Wiped " + Words.names(nodes) + ".");
+            new Recovery(session).awaitAsReadyAsPossible();
+        });
+    }
+
+    private void step(List<NodeSpec> nodes, Consumer<NodeChanges> change) {
+        session.indivisibly(() -> session.chaos().following(nodes, () -> change.accept(NodeChanges.on(cluster()))));
+    }
+
+    /**
+     * Changes nodes one by one, as one operation. The one that an interrupt has left half done comes first.
+     *
+     * @param done nodes that an interrupted run has finished, although it could not record that
+     */
+    private void each(
+            String command, List<String> options, List<NodeSpec> nodes, List<String> done, Consumer<NodeSpec> change) {
+        List<String> open = unfinishedNodes();
+        List<NodeSpec> inOrder = nodes.stream()
+                .sorted(Comparator.comparing(node -> !open.contains(node.name())))
+                .toList();
+        List<String> names = inOrder.stream().map(NodeSpec::name).toList();
+        UnfinishedOperation whole = UnfinishedOperation.of(
+                command,
+                Stream.concat(names.stream(), done.stream()).toList(),
+                Stream.concat(names.stream(), options.stream()).toList());
+        cluster()
+                .operations()
+                .asOne(
+                        whole,
+                        () -> inOrder.forEach(node -> {
+                            change.accept(node);
+                            new Recovery(session).awaitAsReadyAsPossible();
+                        }));
+    }
+
+    private List<String> unfinishedNodes() {
+        return cluster().operations().unfinished().stream()
+                .filter(operation -> operation.arguments().get(0).equals("node"))
+                .flatMap(operation -> operation.subjects().stream())
+                .toList();
+    }
+
+    private String withAddress(NodeSpec node) {
+        return node.name() + " at " + cluster().machine(node).address();
+    }
+
+    private Cluster cluster() {
+        return session.cluster();
+    }
+}

@@ -1,0 +1,125 @@
+package io.nonet.operator;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.chaos.Chaos;
+import io.nonet.cluster.Cluster;
+import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.ObservationListener;
+import io.nonet.observe.internal.Help;
+import io.nonet.operator.internal.Caller;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.TopologyException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * What all calls of one {@link Operator} share.
+ *
+ * @param faultTime after which a call heals its faults
+ */
+record Session(
+        Cluster cluster, Chaos chaos, Operator.Listener listener, boolean isForced, Optional<Duration> faultTime) {
+    static Session of(Cluster cluster) {
+        return new Session(cluster, Chaos.on(cluster), line -> {}, false, Optional.empty());
+    }
+
+    Session reportingTo(Operator.Listener other) {
+        return new Session(cluster, chaos, other, isForced, faultTime);
+    }
+
+    Session forced() {
+        return new Session(cluster, chaos, listener, true, faultTime);
+    }
+
+    Session lasting(Duration time) {
+        return new Session(cluster, chaos, listener, isForced, Optional.of(time));
+    }
+
+    Caller caller() {
+        return listener instanceof Caller command ? command : new Caller() {};
+    }
+
+    void indivisibly(Runnable work) {
+        caller().indivisibly(() -> {
+            work.run();
+            return true;
+        });
+    }
+
+    /** All if there are no words. */
+    List<NodeSpec> nodesOrAll(List<String> words) {
+        return words.isEmpty() ? cluster.topology().nodes() : cluster.nodes(words.toArray(String[]::new));
+    }
+
+    /** At least one word. */
+    List<NodeSpec> nodes(List<String> words) {
+        return nodesOrAll(requireAny(words));
+    }
+
+    static List<String> requireAny(List<String> words) {
+        if (words.isEmpty()) {
+            throw new TopologyException("nodes", "at least one, or all", "none");
+        }
+        return words;
+    }
+
+    /** Runs operations, past their refusals if this is forced. */
+    void perhapsForced(Runnable operations) {
+        if (isForced) {
+            cluster.operations().forced(operations);
+        } else {
+            operations.run();
+        }
+    }
+
+    /** Runs a change, which succeeds only if Consul and Nomad have leaders afterwards. */
+    <T> T change(Supplier<T> change) {
+        AtomicReference<T> result = new AtomicReference<>();
+        withSteps(() -> {
+            perhapsForced(() -> result.set(change.get()));
+            cluster.operations().awaitLeaders();
+        });
+        return requireNonNull(result.get());
+    }
+
+    void change(Runnable change) {
+        change(() -> {
+            change.run();
+            return true;
+        });
+    }
+
+    /** Tells the listener of each step that the work begins on the cluster's timeline. */
+    void withSteps(Runnable work) {
+        long from = cluster.timeline().nanos();
+        ObservationListener steps = seen -> {
+            if (seen.nanos() > from
+                    && seen.observation() instanceof Step step
+                    && step.stage() == StepStage.STARTED
+                    && !step.isWarning()
+                    && !step.id().equals(Optional.of(Help.STEP_ID))) {
+                listener.step(step.description());
+            }
+        };
+        cluster.timeline().addListener(steps);
+        try {
+            work.run();
+        } finally {
+            cluster.timeline().removeListener(steps);
+        }
+    }
+
+    void warn(String warning) {
+        cluster.timeline().record(Step.warning(warning));
+    }
+
+    /** The end of a command that the user may type next. */
+    String nameOption() {
+        return " --name " + cluster.name();
+    }
+}

@@ -1,0 +1,20 @@
+package io.nonet.operator.internal;
+
+import io.nonet.chaos.Injections;
+import java.util.function.Supplier;
+
+/** What a command adds to its listener of an operator, since a signal may end its process at any time. */
+public interface Caller {
+    /** Runs work that the end of the process must not leave half done. */
+    default <T> T indivisibly(Supplier<T> work) {
+        return work.get();
+    }
+
+    /** Gets faults that are in place and not yet proved, within {@link #indivisibly}. */
+    default void injected(Injections faults) {}
+
+    /** Whether the image of another version may be built. */
+    default boolean mayBuild() {
+        return true;
+    }
+}
