@@ -1,7 +1,6 @@
 package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.nonet.cli.command.ExitCode;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script {@code nonet} with only the programs that macOS has, too, and with fakes for Docker, Maven and Java. */
 class LauncherScriptTest {
@@ -29,6 +27,7 @@ class LauncherScriptTest {
             for argument in "$@"; do
                 case $argument in
                     -XX:ArchiveClassesAtExit=*) echo classes >"${argument#*=}" ;;
+                    -Dnonet.script=*) echo "java may call ${argument##*/}" >>"$CALLS" ;;
                     -XX:SharedArchiveFile=*) echo "java with archive" >>"$CALLS" ;;
                 esac
             done
@@ -82,7 +81,7 @@ class LauncherScriptTest {
     void buildsWhatIsMissingAndThenRunsTheCommand() throws Exception {
         assertThat(nonet("up")).isZero();
         assertThat(scripts.calls())
-                .satisfies(calls -> assertThat(calls.get(1)).startsWith("mvn "))
+                .satisfies(calls -> assertThat(calls.get(0)).startsWith("mvn "))
                 .hasSize(5)
                 .containsSubsequence("image --check", "java warm-up", "java with archive", "java up");
     }
@@ -92,14 +91,14 @@ class LauncherScriptTest {
         nonet("up");
         scripts.forgetCalls();
         assertThat(nonet("up")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check", "java with archive", "java up");
+        assertThat(scripts.calls()).containsExactly("java with archive", "java up");
     }
 
     @Test
     void launchesNothingWhenTheBuildIsInterrupted() throws Exception {
         scripts.standIn("mvn", INTERRUPTED);
         assertThat(nonet("up")).isEqualTo(130);
-        assertThat(scripts.calls()).containsExactly("image --check");
+        assertThat(scripts.calls()).isEmpty();
     }
 
     @Test
@@ -130,29 +129,14 @@ class LauncherScriptTest {
         assertThat(scripts.calls()).contains("java warm-up");
         scripts.forgetCalls();
         nonet("doctor");
-        assertThat(scripts.calls()).containsExactly("java with archive", "java doctor");
+        assertThat(scripts.calls()).containsExactly("java with archive", "java may call nonet", "java doctor");
         scripts.forgetCalls();
         scripts.script("images/build", "#!/bin/sh\n");
         // The program contains this file. Keep it old, so that the script does not build the program again.
         Files.setLastModifiedTime(folder.resolve("images/build"), FileTime.fromMillis(0));
+        nonet("warm-up");
         nonet("up");
         assertThat(scripts.calls()).containsExactly("java warm-up", "java with archive", "java up");
-    }
-
-    @Test
-    void helpNeedsNeitherDockerNorImage() throws Exception {
-        nonet("up");
-        scripts.forgetCalls();
-        assertThat(nonet("up", "--help")).isZero();
-        assertThat(scripts.calls()).containsExactly("java with archive", "java --help");
-    }
-
-    @Test
-    void launchesOnDigitalOceanNeedNeitherDockerNorImage() throws Exception {
-        nonet("up");
-        scripts.forgetCalls();
-        assertThat(nonet("up", "--on", "digitalocean")).isZero();
-        assertThat(scripts.calls()).containsExactly("java with archive", "java digitalocean");
     }
 
     @Test
@@ -277,97 +261,10 @@ class LauncherScriptTest {
     }
 
     @Test
-    void scenariosNeedDockerAndImageUnlessTheyRunOnAnExistingCluster() throws Exception {
-        nonet("status");
-        scripts.forgetCalls();
-        assertThat(nonet("scenario", "run", "leader-election")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check", "java with archive", "java leader-election");
-        scripts.forgetCalls();
-        assertThat(nonet("scenario", "run", "rolling-upgrade", "web-interfaces"))
-                .isZero();
-        assertThat(scripts.calls())
-                .containsExactly("image --check --browser", "java with archive", "java web-interfaces");
-        scripts.forgetCalls();
-        assertThat(nonet("scenario", "run", "node-drain", "--cluster", "mine")).isZero();
-        assertThat(nonet("scenario", "run", "--name=mine", "node-drain")).isZero();
-        assertThat(nonet("scenario", "list")).isZero();
-        assertThat(scripts.calls())
-                .containsExactly(
-                        "java with archive",
-                        "java mine",
-                        "java with archive",
-                        "java node-drain",
-                        "java with archive",
-                        "java list");
-    }
-
-    @Test
-    void tortureNeedsDockerAndImageOnlyIfItLaunchesACluster() throws Exception {
-        nonet("status");
-        scripts.forgetCalls();
-        assertThat(nonet("torture", "--seed", "7")).isZero();
-        assertThat(nonet("torture", "--nomad=1.4.3", "--dry-run")).isZero();
-        assertThat(scripts.calls()).doesNotContain("image --check");
-        scripts.forgetCalls();
-        assertThat(nonet("torture", "--nomad=1.4.3")).isZero();
-        assertThat(scripts.calls()).startsWith("image --check");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"--config=team.yaml", "--binaries=mine"})
-    void tortureNeedsTheImageForATopologyFileOrOwnPrograms(String option) throws Exception {
-        nonet("status");
-        scripts.forgetCalls();
-        assertThat(nonet("torture", "--no-config")).isZero();
-        assertThat(scripts.calls()).doesNotContain("image --check");
-        scripts.forgetCalls();
-        assertThat(nonet("torture", option)).isZero();
-        assertThat(scripts.calls()).startsWith("image --check");
-    }
-
-    @Test
     void buildsTheImageOnceDockerAnswers() throws Exception {
         scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n[ \"$1\" != --check ]\n");
-        assertThat(nonet("up")).isZero();
+        assertThat(nonet("verify")).isZero();
         assertThat(scripts.calls()).startsWith("image --check", "engine").contains("image ");
-    }
-
-    /** Each of the two builds ends only once the other has begun. */
-    @Test
-    @Timeout(60)
-    void buildsTheProgramBesideTheImage() throws Exception {
-        scripts.script("images/build", "#!/bin/bash\n[ $# = 0 ] || exit 1\n" + meeting("image", "maven"));
-        scripts.standIn("mvn", meeting("maven", "image") + MAVEN);
-        assertThat(nonet("up")).as(scripts.said()).isZero();
-        assertThat(scripts.calls())
-                .endsWith("java up")
-                .filteredOn(call -> call.startsWith("mvn "))
-                .hasSize(1);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"exit 3, 3", "kill -INT 0, 130"})
-    @Timeout(60)
-    void mavenEndsWithTheBuildOfTheImage(String end, int exitCode) throws Exception {
-        scripts.script("images/build", "#!/bin/bash\n[ $# = 0 ] || exit 1\n" + meeting("image", "maven") + end);
-        scripts.standIn("mvn", "trap 'touch ~/ended; exit 1' TERM\n" + meeting("maven", "nobody"));
-        assertThat(nonet("up")).isEqualTo(exitCode);
-        await("the end of Maven")
-                .untilAsserted(() -> assertThat(folder.resolve("ended")).exists());
-    }
-
-    @Test
-    void aFailureOfMavenBesideTheImageIsToldLast() throws Exception {
-        scripts.script(
-                "images/build", "#!/bin/bash\n[ $# = 0 ] || exit 1\n" + meeting("image", "maven") + "echo built");
-        scripts.standIn("mvn", "touch ~/maven; exit 1\n");
-        assertThat(nonet("up")).isEqualTo(ExitCode.UNUSABLE);
-        assertThat(scripts.said()).containsSubsequence("built", "What to do");
-    }
-
-    private static String meeting(String own, String other) {
-        return "touch ~/%s; until [ -e ~/%s ]; do [ $SECONDS -lt 50 ] || exit 9; sleep 0.05; done\n"
-                .formatted(own, other);
     }
 
     /** The exit code 124 is that of a missed time limit. */
@@ -375,7 +272,7 @@ class LauncherScriptTest {
     void asksASlowDockerAgain() throws Exception {
         scripts.script("images/build", "#!/bin/sh\n[ \"$1\" != --check ]\n");
         scripts.standIn("docker", "[ -e ~/asked ] || { touch ~/asked; exit 124; }\n");
-        assertThat(nonet("up")).as(scripts.said()).isZero();
+        assertThat(nonet("verify")).as(scripts.said()).isZero();
     }
 
     @ParameterizedTest
@@ -389,7 +286,7 @@ class LauncherScriptTest {
         Files.delete(folder.resolve("bin/docker"));
         scripts.standIn("uname", "echo " + system + "\n");
         scripts.standIn(installer, "echo installs >>\"$CALLS\"\n");
-        assertThat(nonet("up")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(nonet("verify")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said()).contains("What to do: " + command);
         assertThat(scripts.calls()).isEmpty();
     }
@@ -399,7 +296,7 @@ class LauncherScriptTest {
         scripts.script("images/build", "#!/bin/sh\nexit 1\n");
         scripts.standIn(
                 "docker", "echo 'permission denied while trying to connect to the Docker daemon socket' >&2\nexit 1\n");
-        assertThat(nonet("up")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(nonet("verify")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said()).contains("user ada has no permission to use Docker", "sudo usermod -aG docker ada");
     }
 
@@ -407,7 +304,7 @@ class LauncherScriptTest {
     void namesTheDockerAddressThatDoesNotAnswer() throws Exception {
         scripts.script("images/build", "#!/bin/sh\nexit 1\n");
         scripts.standIn("docker", "[ $1 = context ] && echo unix:///home/ada/.colima/docker.sock\n");
-        assertThat(nonet("up")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(nonet("verify")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said()).contains("Docker does not answer at unix:///home/ada/.colima/docker.sock");
     }
 

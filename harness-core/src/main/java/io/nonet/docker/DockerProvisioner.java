@@ -93,6 +93,30 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /**
+     * Starts Docker on this computer if it does not answer. That takes root on Linux, and {@code NONET_INSTALL=yes} in the environment, which
+     * also allows it to install Docker.
+     *
+     * @throws EnvironmentUnusableException if it cannot or may not; says what to do
+     */
+    public void startEngine(Consumer<String> progress) {
+        MachineImage.startEngine(progress);
+    }
+
+    /**
+     * Does what the first launch on a computer needs: it {@linkplain #startEngine starts Docker}, and builds the default machine image. Does
+     * nothing if that image is up to date.
+     *
+     * @param withBrowser whether to build the image of {@link BrowserContainer}, too
+     * @throws EnvironmentUnusableException if that fails, or if an image is missing without {@code NONET_INSTALL=yes}
+     */
+    public void prepareHost(boolean withBrowser, Consumer<String> progress) {
+        if (withBrowser || !preparedImages.contains(Versions.DEFAULT)) {
+            MachineImage.startEngineAndBuild(withBrowser ? List.of("--browser") : List.of(), progress);
+            preparedImages.add(Versions.DEFAULT);
+        }
+    }
+
+    /**
      * Builds the machine images that a cluster of this topology needs, unless they exist and are up to date. This takes seconds if the
      * default image exists and only the agents' versions differ, else minutes.
      *

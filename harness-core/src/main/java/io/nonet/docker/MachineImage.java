@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,7 +57,26 @@ final class MachineImage {
     /** The start of the line in which the build script says what to do about its failure. */
     private static final String REMEDY = "  What to do: ";
 
+    /** The file in which {@code missing} of {@code host.sh} leaves a failure that is none of a build. */
+    private static final String LAST_WORDS = "last-words";
+
     private MachineImage() {}
+
+    /** Starts Docker if it does not answer. The script says how where it may not do that. */
+    static void startEngine(Consumer<String> progress) {
+        runWithHostScript("engine \"${DOCKER_HOST:-}\"", List.of(), progress);
+    }
+
+    /** Builds the default image, and those of these options, after it has started Docker. Does neither if they are up to date. */
+    static void startEngineAndBuild(List<String> options, Consumer<String> progress) {
+        runWithHostScript("if lacks_image \"$0/build\" \"$@\"; then exec \"$0/build\" \"$@\"; fi", options, progress);
+    }
+
+    /** @param command gets the folder of the recipe as {@code $0}, and the options as its arguments */
+    private static void runWithHostScript(String command, List<String> options, Consumer<String> progress) {
+        String script = "set -euo pipefail; source \"$0/host.sh\"; last_words=$0/" + LAST_WORDS + "; " + command;
+        runInRecipe(folder -> List.of("bash", "-c", script, folder.toString()), Map.of(), options, progress);
+    }
 
     static String name(Versions versions) {
         return REPOSITORY + ":consul-" + versions.consul() + "-nomad-" + versions.nomad();
@@ -200,11 +220,22 @@ final class MachineImage {
     /** Runs the script {@code images/build}, which is part of this library's jar, and returns its output. */
     static List<String> runBuildScript(
             Map<String, String> dockerVariables, List<String> options, Consumer<String> progress) {
+        return runInRecipe(
+                folder -> List.of("bash", folder.resolve("build").toString()), dockerVariables, options, progress);
+    }
+
+    private static List<String> runInRecipe(
+            Function<Path, List<String>> command,
+            Map<String, String> dockerVariables,
+            List<String> options,
+            Consumer<String> progress) {
         try {
             Path folder = Files.createTempDirectory("nonet-images");
             try {
                 unpackRecipe(folder);
-                return run(folder, dockerVariables, options, progress);
+                List<String> words = new ArrayList<>(command.apply(folder));
+                words.addAll(options);
+                return run(words, folder.resolve(LAST_WORDS), dockerVariables, progress);
             } finally {
                 PathUtils.recursiveDeleteDir(folder);
             }
@@ -223,10 +254,9 @@ final class MachineImage {
     }
 
     private static List<String> run(
-            Path folder, Map<String, String> dockerVariables, List<String> options, Consumer<String> progress)
+            List<String> command, Path lastWords, Map<String, String> dockerVariables, Consumer<String> progress)
             throws IOException, InterruptedException {
-        var builder = new ProcessBuilder("bash", folder.resolve("build").toString());
-        builder.command().addAll(options);
+        var builder = new ProcessBuilder(command);
         builder.redirectErrorStream(true);
         builder.environment().putAll(dockerVariables);
         // Do not install missing packages on this host, unless the nonet command has set this variable.
@@ -247,6 +277,10 @@ final class MachineImage {
                 }
             }
             int exitCode = process.waitFor();
+            if (Files.exists(lastWords)) {
+                String[] words = Files.readString(lastWords).strip().split("\n" + REMEDY, 2);
+                throw new EnvironmentUnusableException(words[0].replaceFirst("^nonet: ", ""), words[1]);
+            }
             if (exitCode != 0) {
                 throw buildFailed(lines, exitCode);
             }

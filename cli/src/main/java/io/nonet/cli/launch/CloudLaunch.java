@@ -107,6 +107,9 @@ final class CloudLaunch extends CommandOptions {
         context.warnOfAbandonedDroplets();
         Map<Role, String> byRole = sizes();
         DigitalOcean account = context.droplets().account();
+        if (binaries == Binaries.UPLOAD) {
+            context.host().prepare();
+        }
         setUp = binaries.setUp(topology, context.environment(), context.engine(), context.terminal()::say);
         RunId run = RunId.begin(topology.name(), context.clock());
         LaunchPlan plan = new LaunchPlan(

@@ -101,6 +101,10 @@ public final class PowerCommands {
         @Override
         protected Cluster connect() {
             String name = name();
+            if (!context.isOnDigitalOcean(name)) {
+                // After a reboot of this computer, Docker may not be running.
+                context.host().startEngine();
+            }
             ClusterLauncher launcher = context.launcherOf(name);
             ProvisionedCluster found = launcher.find(name);
             Instant now = context.clock().instant();

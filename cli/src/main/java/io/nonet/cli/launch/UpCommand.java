@@ -201,7 +201,7 @@ public final class UpCommand extends CliCommand {
                             + " is in use by a cluster on DigitalOcean that was launched from this folder.",
                     "Choose another with --name, or remove that cluster: nonet down --name " + topology.name() + ".");
         }
-        context.host().buildNonDefaultImages(topology);
+        context.host().buildImages(topology);
         warn(context.engine().get().warnings(topology));
         Launch.onDocker(context, topology, lifetime, limit, keep, repeatCommand(topology))
                 .run(this::report);

@@ -89,7 +89,7 @@ public final class BugCommand extends CliCommand {
         topologies.values().stream().distinct().forEach(topology -> {
             VersionCheck.requireUsable(topology);
             warn(Release.warnings(topology));
-            context.host().buildNonDefaultImages(topology);
+            context.host().buildImages(topology);
         });
         new ScenarioSettings().apply(context.workingDirectory(), Optional.empty(), Map.of(), Keep.ON_FAILURE);
         return run(topologies);

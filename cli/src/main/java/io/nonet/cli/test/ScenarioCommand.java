@@ -396,8 +396,11 @@ public final class ScenarioCommand extends CliCommand {
             if (!dryRun) {
                 CommandReport.removeEarlier(context.host());
             }
+            if (!cloud.isChosen() && plans.containsKey("web-interfaces")) {
+                context.host().prepareBrowser();
+            }
             if (!cloud.isChosen() || job != null) {
-                plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildNonDefaultImages);
+                plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildImages);
             }
             return plans;
         }

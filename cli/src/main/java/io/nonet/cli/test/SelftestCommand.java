@@ -75,7 +75,7 @@ public final class SelftestCommand extends CliCommand {
                             + ": expected without selftest, which tries versions on the usual nine nodes; --no-config ignores that file");
         }
         context.warnOfDroplets();
-        context.host().buildNonDefaultImages(topology);
+        context.host().buildImages(topology);
         warn(Release.of(topology).stream()
                 .filter(release -> release.standing() == Release.Standing.DOUBTFUL)
                 .flatMap(release -> release.warning().stream())

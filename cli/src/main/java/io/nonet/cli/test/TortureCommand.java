@@ -188,7 +188,7 @@ public final class TortureCommand extends ClusterCommand {
 
     private int launchAndTorture(Topology topology, Schedule schedule) {
         warn(Release.warnings(topology));
-        context.host().buildNonDefaultImages(topology);
+        context.host().buildImages(topology);
         Duration lifetime = ClusterSecrets.DEFAULT_LIFETIME;
         Duration limit = ClusterLauncher.DEFAULT_LIMIT;
         return Launch.onDocker(context, topology, lifetime, limit, Keep.NEVER, typedCommandLine())

@@ -260,6 +260,8 @@ public final class Pipeline implements AutoCloseable {
                         job -> Parser.versions(job.cluster().base()), LinkedHashMap::new, Collectors.toList()));
         for (List<ReadJob> alike : byVersion.values()) {
             Topology base = alike.get(0).cluster().base();
+            // A failure of this is not about any job.
+            host.prepare();
             try {
                 host.buildImages(base);
                 try (Parser parser = new Parser(host, base)) {
@@ -286,7 +288,7 @@ public final class Pipeline implements AutoCloseable {
         if (job.cluster().running().isPresent()) {
             return ParsedJobs.on(frontend.open(job.cluster().running().get()), job.request());
         }
-        host.buildNonDefaultImages(job.cluster().base());
+        host.buildImages(job.cluster().base());
         try (Parser parser = new Parser(host, job.cluster().base())) {
             return parse(job, parser, job.request().onlyStarts());
         }

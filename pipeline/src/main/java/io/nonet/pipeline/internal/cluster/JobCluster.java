@@ -154,7 +154,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     /** Builds the images of a cluster, and returns it with the user's own Vault. */
     public Topology toLaunch(Topology topology) {
         Topology launched = choice.withOwnVault(topology);
-        host.buildNonDefaultImages(launched);
+        host.buildImages(launched);
         return launched;
     }
 

@@ -396,6 +396,7 @@ public final class TopologyChoice {
         }
         Optional<String> ofConsul = versionInOwnImage(Agent.CONSUL);
         Optional<String> ofNomad = versionInOwnImage(Agent.NOMAD);
+        host.prepare();
         return host.engine().get().prepare(folder, ofConsul, ofNomad, host::say);
     }
 
@@ -513,12 +514,14 @@ public final class TopologyChoice {
 
     /** The same cluster with the program in {@code --binaries}, if it has Vault and there is one. */
     public Topology withOwnVault(Topology topology) {
-        return ownVault()
-                .filter(any -> topology.vault())
-                .map(program -> topology.toBuilder()
-                        .vaultVersion(host.engine().get().prepareVault(program, host::say))
-                        .build())
-                .orElse(topology);
+        Optional<Path> program = ownVault();
+        if (program.isEmpty() || !topology.vault()) {
+            return topology;
+        }
+        host.prepare();
+        return topology.toBuilder()
+                .vaultVersion(host.engine().get().prepareVault(program.get(), host::say))
+                .build();
     }
 
     private Optional<Path> ownVault() {

@@ -2,11 +2,11 @@ package io.nonet.pipeline.internal.host;
 
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Versions;
 import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,6 +24,9 @@ public record Host(
         Clock clock,
         Supplier<DockerProvisioner> engine,
         Consumer<String> messages) {
+    /** The script {@code nonet} sets it to yes or no. A program that was started in another way leaves Docker as it finds it. */
+    private static final String INSTALL = "NONET_INSTALL";
+
     public void say(String line) {
         messages.accept(line);
     }
@@ -42,20 +45,55 @@ public record Host(
         return file.startsWith(start) ? file.substring(start.length()) : file;
     }
 
-    /**
-     * Builds the machine images of a cluster that Docker does not have yet. Does nothing if all nodes have the default versions and none runs Vault, since the
-     * script {@code nonet} has built their image. With {@code --no-install} nothing is built.
-     */
-    public void buildNonDefaultImages(Topology topology) {
-        if (topology.vault() || !topology.allVersions().equals(List.of(Versions.DEFAULT))) {
-            buildImages(topology);
+    /** Starts Docker, and builds the machine images of a cluster that it lacks. With {@code --no-install} it only says what is missing. */
+    public void buildImages(Topology topology) {
+        prepare();
+        if (!"no".equals(environment.get(INSTALL))) {
+            engine.get().prepare(topology, messages);
         }
     }
 
-    /** The same with the default image, for a command that the script has not built it for. */
-    public void buildImages(Topology topology) {
-        if (!"no".equals(environment.get("NONET_INSTALL"))) {
-            engine.get().prepare(topology, messages);
+    /** The same with the default image, from which all others are built. */
+    public void prepare() {
+        prepare(false);
+    }
+
+    /** The same with the default image and that of the browser. */
+    public void prepareBrowser() {
+        prepare(true);
+    }
+
+    private void prepare(boolean withBrowser) {
+        if (environment.containsKey(INSTALL)) {
+            engine.get().prepareHost(withBrowser, messages);
+            completeClassArchive();
+        }
+    }
+
+    /** Starts Docker for a command that needs no image. */
+    public void startEngine() {
+        if (environment.containsKey(INSTALL)) {
+            engine.get().startEngine(messages);
+        }
+    }
+
+    /** The script {@code nonet} names itself in this property while its class archive lacks the classes of a launch, which need the image. */
+    private static void completeClassArchive() {
+        String script = System.clearProperty("nonet.script");
+        if (script == null) {
+            return;
+        }
+        try {
+            Process process = new ProcessBuilder("bash", script, "warm-up")
+                    .redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.INHERIT)
+                    .start();
+            process.getOutputStream().close();
+            process.waitFor();
+        } catch (IOException e) {
+            // The archive only saves time, and the next launch tries again.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -72,7 +72,7 @@ public final class Survey {
         JobCluster cluster = new JobCluster(host, settings, new TopologyChoice(host, settings));
         Topology base = cluster.choice().topology();
         Topology offline = base.toBuilder().offline(true).build();
-        host.buildNonDefaultImages(base);
+        host.buildImages(base);
         try (Parser parser = new Parser(host, base)) {
             return new Survey(
                             host,

@@ -129,7 +129,7 @@ public final class JobQueue {
         for (Topology topology : starts.stream().map(Turn::topology).distinct().toList()) {
             try {
                 // Here, where the progress shows.
-                host.buildNonDefaultImages(topology);
+                host.buildImages(topology);
             } catch (EnvironmentUnusableException expected) {
                 // Each job on it gets this as its result.
             }
