@@ -5,15 +5,18 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.cluster.Service;
+import io.nonet.observe.FaultStage;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * A machine is powered off, as by a power cut: all its processes end at once. Healing starts it again with the same address, name and
- * files.
+ * files. A {@link ProcessFault} on that machine, such as a paused agent, ends with the power cut.
  */
 @JsonTypeName("machine")
 public record MachineFault(String node) implements NodeFault {
@@ -65,9 +68,9 @@ public record MachineFault(String node) implements NodeFault {
             if (!machine.isUp()) {
                 throw new FaultException(node + " is already down. " + howToHeal(Service.LINK));
             }
-            for (ActiveFault other : chaos.active()) {
-                if (other.fault().onMachine().filter(node::equals).isPresent()) {
-                    // The other fault would end unnoticed, because a machine starts with all its services.
+            for (ActiveFault other : faultsOnMachine()) {
+                if (!(other.fault() instanceof ProcessFault)) {
+                    // Such a fault has changed the machine, which must be up to undo that.
                     throw new FaultException("Cannot inject " + description() + ": it has an active fault, "
                             + other.id() + " " + other.fault().description() + "; heal it first");
                 }
@@ -77,6 +80,17 @@ public record MachineFault(String node) implements NodeFault {
         @Override
         void inject() {
             machine.powerOff();
+            // Their processes are gone, and a machine starts with all its services.
+            for (ActiveFault other : faultsOnMachine()) {
+                chaos.journal.remove(other.id());
+                chaos.injection(other).record(FaultStage.HEALED, "ended by the power cut " + id);
+            }
+        }
+
+        private List<ActiveFault> faultsOnMachine() {
+            return chaos.active().stream()
+                    .filter(other -> other.fault().onMachine().equals(Optional.of(node)))
+                    .toList();
         }
 
         @Override
