@@ -12,6 +12,7 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NamedNode;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
+import io.nonet.operator.internal.StatusCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -140,6 +141,11 @@ record ClusterOperator(Session session) implements Operator {
     @Override
     public Healed heal() {
         return new Healing(session).healAll(Chaos::healAll);
+    }
+
+    @Override
+    public Status status() {
+        return new OperatorStatus(StatusCheck.run(session.cluster()));
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Does to a running cluster all that the commands of {@code nonet} do. Each command calls one of these methods.
@@ -307,4 +308,36 @@ public interface Operator {
 
     /** The same from nodes. Those of several go into a folder for each below {@code to}. */
     void download(String nodes, String from, Path to);
+
+    /** Checks the cluster once, as {@code nonet status} does. It waits for no agent that a fault has frozen, ended or cut off. */
+    Status status();
+
+    /** What {@link #status} has found. It does not change. */
+    interface Status {
+        /** Whether there are no {@link #problems}. */
+        boolean isReady();
+
+        /** Why the cluster is not ready, one sentence each. They name the nodes, and the faults that are known to be the cause. */
+        List<String> problems();
+
+        /** About active faults that are no longer in place, or cannot be checked. */
+        List<String> warnings();
+
+        /** The server that most servers follow; empty if there is none, or if a fault has ended it or cut it off from them. */
+        Optional<NodeSpec> leader(Agent agent);
+
+        /** The names of the servers with a vote, and the addresses of voters that are no node any more; empty if no server tells. */
+        List<String> voters(Agent agent);
+
+        /**
+         * The status of a node's agent according to the servers, such as {@code alive} or {@code failed}; for a Nomad client such as {@code
+         * ready} or {@code ready, draining}. It is {@code no answer} if the agent does not answer or its machine is down, and {@code
+         * unknown} if no server tells.
+         *
+         * @param node its name
+         * @throws io.nonet.topology.TopologyException if there is no such node; the message lists the nodes
+         * @throws IllegalArgumentException if the node does not run that agent
+         */
+        String of(String node, Agent agent);
+    }
 }

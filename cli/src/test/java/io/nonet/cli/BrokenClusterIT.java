@@ -136,6 +136,32 @@ class BrokenClusterIT {
     }
 
     @Test
+    void blamesTheNodeThatIsCutOff() {
+        nonet(ExitCode.OK, "partition --isolate node-2");
+
+        assertThat(status().path("problems"))
+                .map(JsonNode::asText)
+                .noneMatch(problem -> problem.contains("has no leader"))
+                .filteredOn(problem -> problem.startsWith("node-2: cut off from ") && problem.contains("(fault f"))
+                .hasSize(2);
+    }
+
+    @Test
+    void envAvoidsFrozenServersAndAPowerCutEndsTheirFault() {
+        nonet(ExitCode.OK, "pause node-0,node-1 consul");
+        assertThat(nonet(ExitCode.OK, "env").printed())
+                .contains(cluster.machine("node-2").consul().toString());
+
+        nonet(ExitCode.OK, "kill node-0 machine");
+        assertThat(Chaos.on(cluster).active())
+                .map(active -> active.fault().description())
+                .containsExactly("pause node-1/consul", "machine-down node-0");
+
+        nonet(ExitCode.OK, "heal --wait");
+        assertThat(cluster.readiness().halted()).isEmpty();
+    }
+
+    @Test
     void withoutRepairOnlyFaultsAreHealed() {
         nonet(ExitCode.OK, "kill node-1 consul");
         cluster.machine("node-2").services().killAndKeepDown(Service.NOMAD);

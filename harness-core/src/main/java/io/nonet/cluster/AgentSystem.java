@@ -47,11 +47,39 @@ public class AgentSystem {
     private final Cluster cluster;
     private final Agent agent;
     private final AgentControl control;
+    private final BiPredicate<String, NodeSpec> isOutOfReach;
 
     AgentSystem(Cluster cluster, Agent agent) {
+        this(cluster, agent, (caller, node) -> false);
+    }
+
+    private AgentSystem(Cluster cluster, Agent agent, BiPredicate<String, NodeSpec> isOutOfReach) {
+        this.isOutOfReach = isOutOfReach;
         this.cluster = cluster;
         this.agent = agent;
         this.control = AgentControl.of(cluster, agent);
+    }
+
+    /**
+     * A copy that waits for no agent that is known to be out of reach. In {@link #answers}, {@link #votes} and the search for leaders and
+     * followers, such an agent counts as silent at once.
+     *
+     * @param isOutOfReach gets the caller, which is the name of a node or {@link Link#HOST}, and the node of the agent. With the name
+     *     of that same node it tells whether the agent is down or frozen
+     */
+    public AgentSystem skipping(BiPredicate<String, NodeSpec> isOutOfReach) {
+        return new AgentSystem(cluster, agent, isOutOfReach);
+    }
+
+    /** Those of these nodes that are not {@linkplain #skipping skipped} for a caller. */
+    List<NodeSpec> inReachOf(String caller, List<NodeSpec> nodes) {
+        return nodes.stream().filter(node -> !isOutOfReach.test(caller, node)).toList();
+    }
+
+    private void requireInReach(NodeSpec node) {
+        if (isOutOfReach.test(Link.HOST, node)) {
+            throw new MachineException(node.name(), "its agent is down, frozen or cut off from this host");
+        }
     }
 
     AgentControl control() {
@@ -321,6 +349,8 @@ public class AgentSystem {
                     .map(address -> serverAt(address).map(NodeSpec::name).orElse(address))
                     .orElse("none");
             return new SeenLeader(name, false);
+        } catch (ApiException e) {
+            return new SeenLeader("error " + e.status() + " (" + e.body().strip() + ")", false);
         } catch (ClientException | MachineException e) {
             return new SeenLeader("no answer (" + e.getMessage() + ")", Patience.isTimeout(e));
         }
@@ -451,10 +481,12 @@ public class AgentSystem {
     }
 
     void ping(NodeSpec node, Duration limit) {
+        requireInReach(node);
         control.ping(node, limit);
     }
 
     Optional<String> leader(NodeSpec asked, Duration limit) {
+        requireInReach(asked);
         return control.leader(asked, limit);
     }
 

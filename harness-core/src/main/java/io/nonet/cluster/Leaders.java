@@ -103,36 +103,9 @@ public final class Leaders {
     }
 
     private Optional<String> whyHopeless(AgentSystem system, NodeSpec old) {
-        List<NodeSpec> servers = system.servers();
-        if (servers.equals(List.of(old))) {
+        if (system.servers().equals(List.of(old))) {
             return Optional.of("it has no other server");
         }
-        List<RecordedFault> faults = cluster.directory().readFaults();
-        List<NodeSpec> hit = servers.stream()
-                .filter(server -> faults.stream().anyMatch(fault -> fault.breaks(server, system.service())))
-                .toList();
-        if (haveMajority(servers, hit, faults)) {
-            return Optional.empty();
-        }
-        // A server that restarts, or is only slow, comes back.
-        List<NodeSpec> down = hit.stream()
-                .filter(server -> cluster.findMachine(server)
-                        .map(machine -> !Silence.halted(cluster, machine).isEmpty())
-                        .orElse(true))
-                .toList();
-        // The measurement knows which servers have lost their votes.
-        return haveMajority(servers, down, faults)
-                ? Optional.empty()
-                : system.votes().lostQuorum();
-    }
-
-    private static boolean haveMajority(List<NodeSpec> servers, List<NodeSpec> away, List<RecordedFault> faults) {
-        List<NodeSpec> left =
-                servers.stream().filter(server -> !away.contains(server)).toList();
-        return left.stream()
-                .anyMatch(leader -> left.stream()
-                                .filter(other -> faults.stream().noneMatch(fault -> fault.separates(leader, other)))
-                                .count()
-                        > servers.size() / 2);
+        return Quorum.lossByFaults(cluster, system);
     }
 }

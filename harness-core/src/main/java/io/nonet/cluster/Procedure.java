@@ -186,8 +186,11 @@ record Procedure(Cluster cluster) {
                         "Heal the cluster, or recover its quorum: docs/reference/operations.md says how."));
     }
 
-    /** Empty if no server leads within an election's time. */
+    /** Empty if no server leads within an election's time; at once if the active faults leave no quorum. */
     Optional<NodeSpec> findLeader(AgentSystem system) {
+        if (Quorum.lossByFaults(cluster, system).isPresent()) {
+            return Optional.empty();
+        }
         AtomicReference<Optional<NodeSpec>> leader = new AtomicReference<>(Optional.empty());
         lastProblem(
                 system.timers().election().plusSeconds(2),

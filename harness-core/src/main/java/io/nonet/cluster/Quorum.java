@@ -59,11 +59,47 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
         return new Votes(voters, isKnown ? quorum.loss() : Optional.empty());
     }
 
+    /** Why the active faults leave no quorum, so that it is of no use to wait for a leader; empty if they may leave one. */
+    static Optional<String> lossByFaults(Cluster cluster, AgentSystem system) {
+        List<NodeSpec> servers = system.servers();
+        List<RecordedFault> faults = cluster.directory().readFaults();
+        List<NodeSpec> hit = servers.stream()
+                .filter(server -> faults.stream().anyMatch(fault -> fault.breaks(server, system.service())))
+                .toList();
+        if (haveMajority(servers, hit, faults)) {
+            return Optional.empty();
+        }
+        // A server that restarts, or is only slow, comes back.
+        List<NodeSpec> down = hit.stream()
+                .filter(server -> cluster.findMachine(server)
+                        .map(machine -> Silence.isHalted(machine, system.service()))
+                        .orElse(true))
+                .toList();
+        // The measurement knows which servers have lost their votes.
+        return haveMajority(servers, down, faults)
+                ? Optional.empty()
+                : system.skipping((caller, node) -> down.contains(node)).votes().lostQuorum();
+    }
+
+    private static boolean haveMajority(List<NodeSpec> servers, List<NodeSpec> away, List<RecordedFault> faults) {
+        List<NodeSpec> left =
+                servers.stream().filter(server -> !away.contains(server)).toList();
+        return left.stream()
+                .anyMatch(leader -> left.stream()
+                                .filter(other -> faults.stream().noneMatch(fault -> fault.separates(leader, other)))
+                                .count()
+                        > servers.size() / 2);
+    }
+
     /** @param voters empty if unknown; then all servers count */
     private static Quorum measure(Cluster cluster, AgentSystem system, List<NodeSpec> sound, List<String> voters) {
         Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
         Map<String, Set<String>> reached = new HashMap<>();
-        Parallel.byItem(sound, server -> Readiness.names(Reachability.from(cluster, server, sound, port)))
+        Parallel.byItem(sound, server -> {
+                    List<NodeSpec> asked = system.inReachOf(server.name(), sound);
+                    return Readiness.names(
+                            asked.contains(server) ? Reachability.from(cluster, server, asked, port) : List.of());
+                })
                 .forEach((server, others) -> {
                     if (others.contains(server.name())) {
                         reached.put(server.name(), others);

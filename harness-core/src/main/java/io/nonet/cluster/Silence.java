@@ -42,6 +42,15 @@ final class Silence {
         return halted;
     }
 
+    /** Whether one service is {@linkplain #halted halted}, or its machine is off. */
+    static boolean isHalted(Machine machine, Service service) {
+        if (!machine.isUp()) {
+            return machine.silence().isEmpty();
+        }
+        String status = status(machine, service);
+        return isHalted(status) && !status.contains("want up");
+    }
+
     /** By the supervisor's word, and not by the state of the process: an agent that is only starved is stopped most of the time. */
     private static boolean isHalted(String status) {
         return status.startsWith("down:") || status.contains(", paused");

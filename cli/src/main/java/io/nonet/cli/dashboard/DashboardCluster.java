@@ -10,6 +10,7 @@ import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.ServiceCatalog;
 import io.nonet.chaos.link.TaskOrder;
+import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.OperatorCall;
@@ -23,6 +24,9 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Votes;
 import io.nonet.operator.Operator;
+import io.nonet.operator.internal.CheckedStatus.NodeStatus;
+import io.nonet.operator.internal.FaultsInPlace;
+import io.nonet.operator.internal.StatusCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
@@ -86,7 +90,7 @@ final class DashboardCluster implements AutoCloseable {
                 "lost faults",
                 this::lostFaults,
                 "nodes",
-                () -> nodes(ClusterStatus.nodes(cluster)),
+                () -> nodes(check().nodes()),
                 "readiness",
                 this::readiness,
                 "votes",
@@ -148,18 +152,18 @@ final class DashboardCluster implements AutoCloseable {
             json.putArray("lost");
         } else if (now.isAfter(lostFaultsAskedAt.plus(LOST_FAULTS_INTERVAL))) {
             lostFaultsAskedAt = now;
-            FaultsCommand.warnings(chaos.adrift(), chaos.drifts(active)).forEach(json.putArray("lost")::add);
+            FaultsInPlace.warnings(chaos.adrift(), chaos.drifts(active)).forEach(json.putArray("lost")::add);
         }
         return json;
     }
 
     /** The nodes, and whether the cluster is ready: it is not if an agent has failed, whatever the last complete check found. */
-    ObjectNode nodes(List<ClusterStatus.NodeStatus> nodes) {
+    ObjectNode nodes(List<NodeStatus> nodes) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.set("nodes", ClusterStatus.json(nodes));
-        Set<String> problems = new LinkedHashSet<>(ClusterStatus.problems(nodes));
+        Set<String> problems = new LinkedHashSet<>(check().problems(nodes));
         // As in nonet status: while a machine is down, the complete check only adds that its agents do not answer.
-        if (nodes.stream().allMatch(ClusterStatus.NodeStatus::up)) {
+        if (nodes.stream().allMatch(NodeStatus::up)) {
             problems.addAll(readinessProblems);
         }
         problems.addAll(lostQuorums);
@@ -168,9 +172,13 @@ final class DashboardCluster implements AutoCloseable {
         return json.put("seenAt", context.clock().instant().toString());
     }
 
+    private StatusCheck check() {
+        return StatusCheck.ignoringFaults(cluster, ClusterCommand.nameOption(cluster.name()));
+    }
+
     private ObjectNode votes() {
-        Map<Agent, Votes> votes = ClusterStatus.votes(cluster);
-        lostQuorums = ClusterStatus.lostQuorums(cluster, votes);
+        Map<Agent, Votes> votes = check().votes();
+        lostQuorums = check().lostQuorums(votes);
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ObjectNode voters = json.putObject("voters");
         votes.forEach((agent, own) -> own.voters().forEach(voters.putArray(agent.label())::add));

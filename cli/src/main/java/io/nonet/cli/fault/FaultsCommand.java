@@ -11,8 +11,8 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.operator.internal.FaultsInPlace;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,34 +64,8 @@ public final class FaultsCommand extends ClusterCommand {
                     fault.proof().orElse("none")));
             terminal.print(table.toString());
         }
-        warnings(adrift, drifts).forEach(terminal::say);
+        FaultsInPlace.warnings(adrift, drifts).forEach(terminal::say);
         return ExitCode.OK;
-    }
-
-    /**
-     * Warnings about nodes that have lost a fault or cannot be checked.
-     *
-     * @param adrift the nodes that have lost network faults
-     * @param drifts the results for all other faults
-     */
-    public static List<String> warnings(List<String> adrift, List<Drift> drifts) {
-        List<String> warnings = new ArrayList<>();
-        if (!adrift.isEmpty()) {
-            warnings.add("Network faults are no longer in place on " + String.join(", ", adrift)
-                    + ", so their proof is out of date. Restore them with nonet faults --reapply, or heal them.");
-        }
-        for (Drift drift : drifts) {
-            String id = drift.fault().id();
-            if (drift.lost()) {
-                String proof = drift.fault().proof().isPresent() ? ", so its proof is out of date" : "";
-                String reason = drift.reason().map(why -> " (" + why + ")").orElse("");
-                warnings.add(id + " is no longer in place on " + drift.node() + reason + proof + ". Heal " + id + ".");
-            }
-            drift.unasked()
-                    .ifPresent(why -> warnings.add(
-                            "Cannot check whether " + id + " is still in place on " + drift.node() + ": " + why));
-        }
-        return warnings;
     }
 
     /** A fault as JSON, as it was recorded when it was injected. */

@@ -81,7 +81,7 @@ public final class EnvCommand extends ClusterCommand {
         Cluster cluster = context.open(name());
         // Fails if the certificates are missing, with a clearer message than that of consul or nomad.
         cluster.directory().read();
-        TargetAgents agents = TargetAgents.of(cluster, node);
+        TargetAgents agents = TargetAgents.of(cluster, node, warning -> warn(List.of(warning)));
         Map<String, String> variables = agents.lastingAddresses(context, name()).variables(cluster);
         return new Change(
                 variables,

@@ -2,11 +2,12 @@ package io.nonet.cli.use;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Parallel;
+import io.nonet.operator.internal.SystemCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -15,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,43 +104,54 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
     }
 
     /**
-     * Chooses the agents of a node or, without one, of a Consul server and a Nomad server that follow their leaders. These are not the
-     * leaders, which most faults hit, and not cut off, since such a server follows no leader. If there is no leader, chooses the first
-     * servers that are up.
+     * Chooses the agents of a node or, without one, the {@linkplain SystemCheck#bestServer best} Consul server and Nomad server. If no
+     * server answers, chooses the first that is up.
      *
      * @throws io.nonet.topology.TopologyException if there is no such node; lists the nodes
      * @throws MachineException if the node's machine is gone, or if all servers are down
      */
     public static TargetAgents of(Cluster cluster, @Nullable String node) {
-        Optional<Machine> vault =
-                cluster.topology().vaultNode().flatMap(cluster::findMachine).filter(Machine::isUp);
-        if (node == null) {
-            return new TargetAgents(
-                    cluster.topology().hasConsul()
-                            ? Optional.of(server(cluster, cluster.consulSystem()))
-                            : Optional.empty(),
-                    Optional.of(server(cluster, cluster.nomadSystem())),
-                    vault);
-        }
-        Machine machine = cluster.machine(cluster.node(node));
-        return new TargetAgents(
-                Optional.of(machine).filter(found -> found.node().runs(Agent.CONSUL)),
-                Optional.of(machine).filter(found -> found.node().runs(Agent.NOMAD)),
-                vault);
+        return of(cluster, node, warning -> {});
     }
 
-    private static Machine server(Cluster cluster, AgentSystem system) {
-        List<NodeSpec> servers = system.servers();
-        return system.follower()
-                .map(cluster::machine)
-                .or(() -> servers.stream()
-                        .flatMap(node -> cluster.findMachine(node).stream())
-                        .filter(Machine::isUp)
-                        .findFirst())
+    /** The same, with a warning for each chosen agent that is known not to answer. */
+    static TargetAgents of(Cluster cluster, @Nullable String node, Consumer<String> warnings) {
+        Optional<NodeSpec> named = Optional.ofNullable(node).map(cluster::node);
+        Map<Agent, Machine> chosen = new ConcurrentHashMap<>();
+        Parallel.forEach(SystemCheck.of(cluster), check -> {
+            Agent agent = check.system().agent();
+            if (named.isEmpty()) {
+                chosen.put(agent, server(cluster, check, warnings));
+            } else if (named.get().runs(agent)) {
+                chosen.put(agent, cluster.machine(named.get()));
+                String why = check.whySilent(List.of(named.get()));
+                if (!why.isEmpty()) {
+                    warnings.accept(agent.title() + " on " + named.get().name() + " does not answer" + why + ".");
+                }
+            }
+        });
+        return new TargetAgents(
+                Optional.ofNullable(chosen.get(Agent.CONSUL)),
+                Optional.ofNullable(chosen.get(Agent.NOMAD)),
+                cluster.topology().vaultNode().flatMap(cluster::findMachine).filter(Machine::isUp));
+    }
+
+    private static Machine server(Cluster cluster, SystemCheck check, Consumer<String> warnings) {
+        Optional<NodeSpec> best = check.bestServer();
+        if (best.isPresent()) {
+            return cluster.machine(best.get());
+        }
+        List<NodeSpec> servers = check.system().servers();
+        String advice = "see ./nonet status" + ClusterCommand.nameOption(cluster.name());
+        Machine first = servers.stream()
+                .flatMap(node -> cluster.findMachine(node).stream())
+                .filter(Machine::isUp)
+                .findFirst()
                 .orElseThrow(() -> new MachineException(
-                        servers.get(0).name(),
-                        "its machine is down, and so are all others of its role; see ./nonet status"
-                                + ClusterCommand.nameOption(cluster.name())));
+                        servers.get(0).name(), "its machine is down, and so are all others of its role; " + advice));
+        warnings.accept("No " + check.system().agent().title() + " server answers" + check.whySilent(servers)
+                + ". Calls go to " + first.node().name() + ", and fail until it is back; " + advice + ".");
+        return first;
     }
 
     /** That of Consul first. */

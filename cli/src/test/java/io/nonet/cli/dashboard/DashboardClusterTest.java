@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.cli.TestingMachine;
 import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.net.URI;
@@ -40,10 +40,10 @@ class DashboardClusterTest {
         }
     }
 
-    private static ClusterStatus.NodeStatus seen(String status) {
-        ClusterStatus.AgentStatus agent =
-                new ClusterStatus.AgentStatus(URI.create("https://127.0.0.1:1"), false, status);
-        return new ClusterStatus.NodeStatus(
+    private static CheckedStatus.NodeStatus seen(String status) {
+        CheckedStatus.AgentStatus agent =
+                new CheckedStatus.AgentStatus(URI.create("https://127.0.0.1:1"), false, status);
+        return new CheckedStatus.NodeStatus(
                 SERVER, "10.64.0.12", true, Optional.of(agent), Optional.empty(), Optional.empty());
     }
 }

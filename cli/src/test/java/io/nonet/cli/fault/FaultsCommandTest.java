@@ -8,6 +8,7 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
+import io.nonet.operator.internal.FaultsInPlace;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -34,14 +35,14 @@ class FaultsCommandTest {
                 FaultsCommand.json(List.of(OFF), List.of(), List.of(UNASKED)).toString();
 
         assertThat(fault).endsWith(",\"unasked\":[\"consul-2\"]}]").doesNotContain("adrift");
-        assertThat(FaultsCommand.warnings(List.of(), List.of(UNASKED)))
+        assertThat(FaultsInPlace.warnings(List.of(), List.of(UNASKED)))
                 .containsExactly("Cannot check whether f2 is still in place on consul-2: consul-2: no way");
     }
 
     @Test
     void warnsThatAProofIsOutOfDate() {
-        assertThat(FaultsCommand.warnings(List.of(), List.of(THERE))).isEmpty();
-        assertThat(FaultsCommand.warnings(List.of("consul-0", "consul-1"), List.of(LOST)))
+        assertThat(FaultsInPlace.warnings(List.of(), List.of(THERE))).isEmpty();
+        assertThat(FaultsInPlace.warnings(List.of("consul-0", "consul-1"), List.of(LOST)))
                 .containsExactly(
                         "Network faults are no longer in place on consul-0, consul-1, so their proof is out of date."
                                 + " Restore them with nonet faults --reapply, or heal them.",
@@ -52,7 +53,7 @@ class FaultsCommandTest {
     void warningGivesTheReason() {
         Drift drift = new Drift(OFF, "consul-2", true, Optional.empty(), Optional.of("its rules are gone"));
 
-        assertThat(FaultsCommand.warnings(List.of(), List.of(drift)))
+        assertThat(FaultsInPlace.warnings(List.of(), List.of(drift)))
                 .singleElement()
                 .asString()
                 .contains("its rules are gone");
@@ -62,7 +63,7 @@ class FaultsCommandTest {
     void warnsOfNoProofThatNeverExisted() {
         ActiveFault unproved = new ActiveFault("f3", OFF.fault(), Instant.EPOCH, Optional.empty());
 
-        assertThat(FaultsCommand.warnings(List.of(), List.of(new Drift(unproved, "consul-2", true, Optional.empty()))))
+        assertThat(FaultsInPlace.warnings(List.of(), List.of(new Drift(unproved, "consul-2", true, Optional.empty()))))
                 .containsExactly("f3 is no longer in place on consul-2. Heal f3.");
     }
 

@@ -2,15 +2,19 @@ package io.nonet.cli.use;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.nonet.cli.TestingMachine;
-import io.nonet.cli.use.ClusterStatus.AgentStatus;
-import io.nonet.cli.use.ClusterStatus.NodeStatus;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.CheckedStatus.AgentStatus;
+import io.nonet.operator.internal.CheckedStatus.NodeStatus;
+import io.nonet.operator.internal.StatusCheck;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.pki.Identity;
 import java.io.ByteArrayInputStream;
@@ -27,6 +31,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -56,7 +62,7 @@ class AgentStatusTest {
     void singleServerOfThreeIsNotTheLeader() throws Exception {
         startAgent("consul-0", "10.64.0.11");
 
-        List<NodeStatus> seen = ClusterStatus.nodes(cluster());
+        List<NodeStatus> seen = check().nodes();
 
         assertThat(seen.get(0).consul()).hasValueSatisfying(agent -> {
             assertThat(agent.status()).isEqualTo("alive");
@@ -71,7 +77,7 @@ class AgentStatusTest {
         startAgent("consul-1", "10.64.0.11");
         startAgent("consul-2", "10.64.0.13");
 
-        List<NodeStatus> seen = ClusterStatus.nodes(cluster());
+        List<NodeStatus> seen = check().nodes();
 
         assertThat(seen.stream()
                         .filter(node ->
@@ -79,7 +85,7 @@ class AgentStatusTest {
                         .map(node -> node.spec().name()))
                 .containsExactly("consul-0");
         assertThat(seen.get(1).consul().map(AgentStatus::status)).contains("failed");
-        assertThat(ClusterStatus.problems(seen))
+        assertThat(check().problems(seen))
                 .contains("consul-1: expected the Consul agent to be alive, found failed")
                 .noneMatch(problem -> problem.startsWith("consul-0"));
     }
@@ -90,10 +96,74 @@ class AgentStatusTest {
         // The calls of one look: whether it answers, and who leads.
         callsToMiss.set(2);
 
-        List<NodeStatus> seen = ClusterStatus.nodes(cluster());
+        List<NodeStatus> seen = check().nodes();
 
         assertThat(seen.get(0).consul().map(AgentStatus::status)).contains("alive");
         assertThat(seen.get(1).consul().map(AgentStatus::status)).contains("no answer");
+    }
+
+    @Test
+    void saysOnceWhatIsWrongWithSeveralAgents() throws Exception {
+        startAgent("consul-0", "10.64.0.11");
+
+        assertThat(check().problems(check().nodes()))
+                .filteredOn(problem -> problem.contains("consul-1"))
+                .singleElement()
+                .asString()
+                .startsWith("consul-1, consul-2, ");
+    }
+
+    @Test
+    void silentMachinesAreNotCalledDown() {
+        NodeStatus silent = new NodeStatus(
+                NINE.node("consul-0"), "-", false, Optional.empty(), Optional.empty(), Optional.of("no route"));
+
+        assertThat(check().problems(List.of(silent)))
+                .containsExactly("The machine of consul-0 does not answer, but may still run: no route.");
+    }
+
+    @Test
+    void anErrorIsAnAnswer() throws Exception {
+        startAgent("consul-0", "10.64.0.11");
+        servers.get("consul-0").removeContext("/v1/status/leader");
+        servers.get("consul-0").createContext("/v1/status/leader", exchange -> {
+            exchange.sendResponseHeaders(500, 0);
+            exchange.getResponseBody().write("No known Consul servers".getBytes(UTF_8));
+            exchange.close();
+        });
+
+        assertThatThrownBy(cluster().consulSystem()::leader)
+                .hasMessageContaining("consul-0: error 500 (No known Consul servers)");
+    }
+
+    @Test
+    void withoutALeaderEnvChoosesAServerThatAnswersAndWarnsIfNoneDoes() throws Exception {
+        startAgent("consul-2", "10.64.0.11");
+        List<String> warnings = new CopyOnWriteArrayList<>();
+
+        TargetAgents agents = TargetAgents.of(cluster(), null, warnings::add);
+
+        assertThat(agents.consul().map(machine -> machine.node().name())).contains("consul-2");
+        assertThat(warnings).singleElement().asString().startsWith("No Nomad server answers.");
+    }
+
+    @Test
+    void theOperatorHasTheStatus() throws Exception {
+        startAgent("consul-0", "10.64.0.11");
+        startAgent("consul-2", "10.64.0.11");
+
+        Operator.Status status = Operator.on(cluster()).status();
+
+        assertThat(status.isReady()).isFalse();
+        assertThat(status.leader(Agent.CONSUL)).contains(NINE.node("consul-0"));
+        assertThat(status.leader(Agent.NOMAD)).isEmpty();
+        assertThat(status.of("consul-0", Agent.CONSUL)).isEqualTo("alive");
+        assertThat(status.of("consul-1", Agent.CONSUL)).isEqualTo("no answer");
+        assertThatThrownBy(() -> status.of("consul-0", Agent.NOMAD)).hasMessage("consul-0 does not run Nomad");
+    }
+
+    private StatusCheck check() {
+        return StatusCheck.ignoringFaults(cluster(), "");
     }
 
     private Cluster cluster() {

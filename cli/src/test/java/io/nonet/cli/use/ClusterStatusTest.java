@@ -3,15 +3,15 @@ package io.nonet.cli.use;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.cli.use.ClusterStatus.AgentStatus;
-import io.nonet.cli.use.ClusterStatus.NodeStatus;
+import io.nonet.operator.internal.CheckedStatus;
+import io.nonet.operator.internal.CheckedStatus.AgentStatus;
+import io.nonet.operator.internal.CheckedStatus.NodeStatus;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.net.URI;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,42 +59,8 @@ class ClusterStatusTest {
                         + "\"nomad\":null}");
     }
 
-    @Test
-    void saysOnceWhatIsWrongWithSeveralAgents() {
-        assertThat(ClusterStatus.problems(servers(Agent.CONSUL, "alive", "failed", "failed")))
-                .singleElement()
-                .asString()
-                .contains("s1", "s2");
-    }
-
-    @Test
-    void silentMachinesAreNotCalledDown() {
-        List<NodeStatus> servers = servers(Agent.CONSUL, "alive", "silent", "silent");
-
-        assertThat(ClusterStatus.problems(servers))
-                .hasSize(2)
-                .doesNotContainAnyElementsOf(ClusterStatus.problems(servers(Agent.CONSUL, "alive", "off", "off")));
-    }
-
-    /** Servers whose agents have these statuses; {@code off} is a machine that is down, {@code silent} one that does not answer. */
-    private static List<NodeStatus> servers(Agent agent, String... statuses) {
-        List<NodeStatus> servers = new ArrayList<>();
-        for (String status : statuses) {
-            Optional<AgentStatus> own = Optional.of(agent(1000, false, status))
-                    .filter(any -> !List.of("off", "silent").contains(status));
-            servers.add(new NodeStatus(
-                    new NodeSpec("s" + servers.size(), agent.servers()),
-                    "-",
-                    own.isPresent(),
-                    own.filter(any -> agent == Agent.CONSUL),
-                    own.filter(any -> agent == Agent.NOMAD),
-                    Optional.of("no answer").filter(any -> status.equals("silent"))));
-        }
-        return servers;
-    }
-
     private static ClusterStatus status(List<String> problems) {
-        return new ClusterStatus(
+        return new ClusterStatus(new CheckedStatus(
                 Topology.builder()
                         .name("x")
                         .version(Agent.NOMAD, "nomad-client-0=1.5.6")
@@ -125,7 +91,7 @@ class ClusterStatusTest {
                 Optional.of(NOW.plusSeconds(3600)),
                 Optional.empty(),
                 Map.of(Agent.CONSUL, List.of("consul-0", "consul-1")),
-                List.of());
+                List.of()));
     }
 
     private static AgentStatus agent(int port, boolean leader, String status) {
