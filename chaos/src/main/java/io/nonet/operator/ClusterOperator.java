@@ -6,6 +6,7 @@ import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.SealFault;
 import io.nonet.chaos.link.Effect;
+import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.ExecResult;
@@ -286,6 +287,34 @@ record ClusterOperator(Session session) implements Operator {
     @Override
     public void download(String nodes, String from, Path to) {
         new NodeAccess(session).download(nodes, from, to);
+    }
+
+    @Override
+    public String awaitLeader(Agent agent) {
+        return new States(session.cluster()).awaitLeader(agent);
+    }
+
+    @Override
+    public void awaitNoLeader(Agent agent) {
+        new States(session.cluster()).awaitNoLeader(agent);
+    }
+
+    @Override
+    public void awaitDown(Agent agent, String node) {
+        new States(session.cluster()).awaitDown(agent, node);
+    }
+
+    @Override
+    public List<Allocation> awaitAllocations(String job, String status, int count) {
+        return new States(session.cluster()).awaitAllocations(job, status, count);
+    }
+
+    @Override
+    public List<String> others(String nodes, String... except) {
+        return session.cluster().nodes(nodes).stream()
+                .map(NodeSpec::name)
+                .filter(name -> !List.of(except).contains(name))
+                .toList();
     }
 
     private Injections inject(String[] words, BiFunction<NamedNode, @Nullable String, Fault> fault) {

@@ -5,6 +5,7 @@ import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Scope;
+import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
@@ -340,4 +341,28 @@ public interface Operator {
          */
         String of(String node, Agent agent);
     }
+
+    /**
+     * Waits until most servers follow a leader that answers, and returns its name. This wait and the next ones only look, and work while
+     * faults are active.
+     *
+     * @throws org.awaitility.core.ConditionTimeoutException after three minutes, or longer with slower timers, with what was seen last
+     */
+    String awaitLeader(Agent agent);
+
+    /** Waits until no server that answers says that it leads. */
+    void awaitNoLeader(Agent agent);
+
+    /** Waits until Consul's leader has lost this member, or until this client is down or disconnected for Nomad. */
+    void awaitDown(Agent agent, String node);
+
+    /**
+     * Waits until a job of any namespace has at least this many allocations with a status, such as {@code running} or {@code lost}.
+     *
+     * @return those, by their groups and then by age
+     */
+    List<Allocation> awaitAllocations(String job, String status, int count);
+
+    /** The names of these nodes without some, in the order of the topology: {@code others("consul-server", leader)}. */
+    List<String> others(String nodes, String... except);
 }

@@ -54,13 +54,16 @@ class ReplayIT {
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
 
         assertThat(run(folder, "env", "NONET=./nonet", "sh", "incident.sh"))
-                .containsSubsequence("placeholder-1", "response code: 500")
+                .containsSubsequence("placeholder-1", "response code: 500", "all steps ended as recorded")
                 .doesNotContain("hunter2");
     }
 
     @Test
     void theTestShowsTheSame(@TempDir Path folder) throws Exception {
-        TestingJavac.compile(Files.writeString(folder.resolve("IncidentTest.java"), nonet(0, "report --format java")));
+        String test = nonet(0, "report --format java");
+        assertThat(test).contains("No cluster leader").doesNotContain("node-", "hunter2");
+        assertThat(test.lines()).hasSizeLessThanOrEqualTo(45);
+        TestingJavac.compile(Files.writeString(folder.resolve("IncidentTest.java"), test));
 
         assertThat(run(
                         folder,

@@ -1097,6 +1097,54 @@ public sealed interface Observation {
     }
 
     /**
+     * {@code command-called}: that command as data, if it is a fault, an operation or {@code exec}. It is masked like its words.
+     *
+     * @param command such as {@code kill}, or {@code node} and {@code add}
+     * @param options by their long names, each in one word, such as {@code --for=30s}
+     * @param program what {@code exec} runs; else empty
+     * @param invocations what it calls on the library's operator. Each is a chain, such as {@code forced} and {@code restart}
+     */
+    @JsonTypeName("command-called")
+    record CommandCalled(
+            List<String> command,
+            List<String> options,
+            List<String> operands,
+            List<String> program,
+            List<List<Invocation>> invocations)
+            implements Observation {
+        public CommandCalled {
+            command = List.copyOf(command);
+            options = List.copyOf(options);
+            operands = List.copyOf(operands);
+            program = List.copyOf(program);
+            invocations = invocations.stream().map(List::copyOf).toList();
+        }
+
+        /** A call of one method. Arguments of a variable number are listed one by one. */
+        public record Invocation(String method, List<Argument> arguments) {
+            public Invocation {
+                requireNonNull(method, "method");
+                arguments = List.copyOf(arguments);
+            }
+        }
+
+        /**
+         * A value in a call.
+         *
+         * @param type the name of its Java class
+         * @param text its value; empty for a record
+         * @param parts the components of a record
+         */
+        public record Argument(String type, String text, List<Argument> parts) {
+            public Argument {
+                requireNonNull(type, "type");
+                requireNonNull(text, "text");
+                parts = List.copyOf(parts);
+            }
+        }
+    }
+
+    /**
      * {@code command-input}: that command reads something on the user's computer.
      *
      * @param name the path of a file or folder as typed, or {@link #STANDARD_INPUT}

@@ -104,6 +104,15 @@ final class Samples {
                     List.of(new JobTried.Advice("update", "why", "update {}"))),
             new Observation.TestEnded("pays()", false, Optional.of("ShopTest.java:18"), "java.lang.AssertionError"),
             new Observation.CommandStarted(List.of("kill", "leader:consul")),
+            new Observation.CommandCalled(
+                    List.of("kill"),
+                    List.of("--force"),
+                    List.of("consul-0"),
+                    List.of(),
+                    List.of(List.of(new Observation.CommandCalled.Invocation(
+                            "kill",
+                            List.of(new Observation.CommandCalled.Argument(
+                                    "java.lang.String", "consul-0", List.of())))))),
             new Observation.CommandInput("peers.json", Optional.of("commands/1/peers.json")),
             new Observation.CommandOutput("consul-0", 1, List.of(), List.of("No cluster leader")),
             new Observation.CommandEnded(0),

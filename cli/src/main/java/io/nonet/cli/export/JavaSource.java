@@ -1,16 +1,11 @@
 package io.nonet.cli.export;
 
-import io.nonet.chaos.link.Partition;
-import io.nonet.chaos.link.Way;
-import java.lang.reflect.RecordComponent;
+import io.nonet.observe.Observation.CommandCalled.Argument;
+import io.nonet.observe.VisibleText;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,116 +15,82 @@ final class JavaSource {
     /** A constant has at most 65,535 bytes, and a character up to three. */
     private static final int LONGEST_CONSTANT = 20_000;
 
+    /** Of a statement, without its indentation. */
+    static final int WIDTH = 110;
+
     private final Set<String> imports = new TreeSet<>();
 
-    Set<String> imports() {
-        return imports;
+    /** The static ones first. */
+    String imports() {
+        return Stream.of(true, false)
+                .map(isStatic -> imports.stream()
+                        .filter(name -> name.startsWith("static ") == isStatic)
+                        .map(name -> "import " + name + ";\n")
+                        .collect(Collectors.joining()))
+                .filter(lines -> !lines.isEmpty())
+                .collect(Collectors.joining("\n"));
     }
 
     String type(Class<?> type) {
-        if (type.getEnclosingClass() != null) {
-            return type(type.getEnclosingClass()) + "." + type.getSimpleName();
-        }
-        imports.add(type.getName());
-        return type.getSimpleName();
+        return type(type.getName());
+    }
+
+    /** @param name as a class has it, with {@code $} before a nested one */
+    String type(String name) {
+        imports.add(identifier(name).split("\\$", -1)[0]);
+        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
+    }
+
+    /** A static member, which is imported. */
+    String member(String type, String name) {
+        imports.add("static " + type + "." + name);
+        return name;
     }
 
     String constant(Enum<?> value) {
         return type(value.getDeclaringClass()) + "." + value.name();
     }
 
-    static String duration(Duration time) {
-        return time.toMillisPart() == 0
-                ? "Duration.ofSeconds(" + time.toSeconds() + ")"
-                : "Duration.ofMillis(" + time.toMillis() + ")";
+    String duration(Duration time) {
+        if (time.toNanosPart() % 1_000_000 != 0) {
+            return type(Duration.class) + ".ofNanos(" + time.toNanos() + "L)";
+        }
+        return type(Duration.class)
+                + (time.toMillisPart() == 0 ? ".ofSeconds(" + time.toSeconds() : ".ofMillis(" + time.toMillis()) + ")";
     }
 
-    /**
-     * A fault, or a part of one, by the constructors of its records. So a new type of fault needs nothing here.
-     *
-     * @param moved the names that may stand for other nodes
-     */
-    String value(Object value, Set<String> moved) {
-        if (value instanceof String text) {
-            return moved.contains(text) ? "node(" + literal(text) + ")" : literal(text);
+    /** An argument that is neither a text nor a path. A record is written with its constructor, so a new one needs nothing here. */
+    String value(Argument value) {
+        if (value.type().equals(Duration.class.getName())) {
+            return duration(Duration.parse(value.text()));
         }
-        if (value instanceof Enum<?> constant) {
-            return constant(constant);
+        if (value.type().startsWith("java.lang.")) {
+            return identifier(value.text());
         }
-        if (value instanceof Duration time) {
-            return duration(time);
-        }
-        if (value instanceof Partition partition) {
-            return moved.isEmpty()
-                    ? partition(partition)
-                    : "moved(" + partition(partition) + ", " + literals(moved) + ")";
-        }
-        if (value instanceof Record parts) {
-            List<String> arguments = Stream.of(parts.getClass().getRecordComponents())
-                    .map(part -> value(read(parts, part), moved))
-                    .toList();
-            return call("new " + type(parts.getClass()), arguments);
-        }
-        return value.toString();
+        return value.text().isEmpty()
+                ? "new " + type(value.type()) + "("
+                        + value.parts().stream().map(this::value).collect(Collectors.joining(", ")) + ")"
+                : type(value.type()) + "." + identifier(value.text());
     }
 
-    /** With a line for each argument if they are long. */
+    /** Nothing in a damaged record may become code. */
+    static String identifier(String name) {
+        if (!name.matches("-?[\\w.$]+")) {
+            throw new WrongFileException(
+                    "Cannot export the record: expected a name or a number in a call, found " + VisibleText.of(name));
+        }
+        return name;
+    }
+
+    /** With further lines if the arguments are long. */
     static String call(String method, List<String> arguments) {
-        String inLine = String.join(", ", arguments);
-        boolean fits = arguments.size() < 2 || method.length() + inLine.length() <= 100;
-        return method + "("
-                + (fits
-                        ? inLine
-                        : "\n" + String.join(",\n", arguments).indent(8).stripTrailing()) + ")";
-    }
-
-    private static Object read(Record parts, RecordComponent part) {
-        try {
-            return part.getAccessor().invoke(parts);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read " + part, e);
+        StringBuilder call = new StringBuilder(method).append('(');
+        for (int i = 0; i < arguments.size(); i++) {
+            int width =
+                    call.length() - call.lastIndexOf("\n") + arguments.get(i).length();
+            call.append(i == 0 ? "" : width > WIDTH ? ",\n        " : ", ").append(arguments.get(i));
         }
-    }
-
-    /** By its sides if it has any, else by its links. */
-    private String partition(Partition partition) {
-        Map<String, Set<String>> cutFrom = new TreeMap<>();
-        partition.ways().forEach(way -> cutFrom.computeIfAbsent(way.from(), node -> new TreeSet<>())
-                .add(way.to()));
-        Map<Set<String>, List<String>> byCut = new LinkedHashMap<>();
-        cutFrom.forEach((node, others) ->
-                byCut.computeIfAbsent(others, any -> new ArrayList<>()).add(node));
-        List<List<String>> sides = List.copyOf(byCut.values());
-        String type = type(Partition.class);
-        if (sides.size() == 1) {
-            return type + ".oneWay(" + list(sides.get(0)) + ", "
-                    + list(byCut.keySet().iterator().next()) + ")";
-        }
-        if (Partition.split(sides).ways().equals(partition.ways())) {
-            return type + ".split("
-                    + call("List.of", sides.stream().map(JavaSource::list).toList()) + ")";
-        }
-        return type + ".links("
-                + list(partition.ways().stream().map(Way::toString).sorted().toList()) + ")";
-    }
-
-    static String list(Collection<String> texts) {
-        return "List.of(" + literals(texts) + ")";
-    }
-
-    static String literals(Collection<String> texts) {
-        return texts.stream().map(JavaSource::literal).collect(Collectors.joining(", "));
-    }
-
-    static String text(List<Piece> pieces) {
-        List<String> parts = pieces.stream()
-                .map(piece -> switch (piece.kind()) {
-                    case TEXT -> literal(piece.text());
-                    case SECRET -> "secrets.get(" + literal(piece.text()) + ")";
-                    case NODE -> "node(" + literal(piece.text()) + ")";
-                })
-                .toList();
-        return parts.isEmpty() ? literal("") : String.join(" + ", parts);
+        return call.append(')').toString();
     }
 
     /** Whole lines become a text block, which may be indented further. */

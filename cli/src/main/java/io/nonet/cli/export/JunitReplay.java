@@ -1,45 +1,38 @@
 package io.nonet.cli.export;
 
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.export.Replay.Action;
-import io.nonet.cli.export.Replay.Follow;
-import io.nonet.cli.export.Replay.Pause;
-import io.nonet.cli.export.Replay.Step;
-import io.nonet.cli.fault.NoRepair;
-import io.nonet.observe.Observation;
-import io.nonet.observe.internal.Help;
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.NonetExtension;
+import io.nonet.junit.NonetTest;
+import io.nonet.operator.Operator;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Layout;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a replay as a JUnit class, which has only those helpers that it calls. */
+/** Writes a replay as a JUnit class: its cluster, its secrets, and one test with the {@link JavaSteps steps}. */
 final class JunitReplay {
     private static final Pattern PACKAGE = Pattern.compile(".*/src/\\w+/java/([\\w/]+)/[^/]+");
 
-    /** The shortest time limit of a program, which gets three times as long as the slowest has taken. */
-    private static final Duration EXEC_LIMIT = Duration.ofMinutes(2);
-
     private final Replay replay;
-    private final Set<String> movable;
     private final JavaSource java = new JavaSource();
-    private final List<String> story = new ArrayList<>();
-    private final List<String> omissions = new ArrayList<>();
-    private boolean repairs = true;
+    private final JavaSteps steps;
 
     private JunitReplay(Replay replay) {
         this.replay = replay;
-        this.movable = replay.movableNames();
+        this.steps = new JavaSteps(replay, java);
     }
 
     static Export write(Replay replay, Path file) {
@@ -56,130 +49,59 @@ final class JunitReplay {
     }
 
     private Export write(String packageLine, String name) {
-        tellStory();
-        String launch = launch();
-        String steps = String.join("\n", story);
-        String helpers = helpers(launch + steps);
-        List<String> notes =
-                Stream.concat(omissions.stream(), replay.notes().stream()).toList();
-        String body = withoutImports(Export.template("class.txt"));
-        boolean checks = replay.steps().stream().anyMatch(step -> step.words().is("exec"));
-        return new Export(
-                Export.fill(
-                                body,
-                                Map.of(
-                                        "HEAD",
-                                        packageLine
-                                                + java.imports().stream()
-                                                        .map(type -> "import " + type + ";")
-                                                        .collect(Collectors.joining("\n")),
-                                        "NOTES",
-                                        Stream.concat(
-                                                        Stream.of("Replays the run " + replay.run()
-                                                                + " on a new cluster."),
-                                                        notes.stream().map("- "::concat))
-                                                .map(JavaSource::comment)
-                                                .collect(Collectors.joining("\n")),
-                                        "CLASS",
-                                        name,
-                                        "STEPS",
-                                        steps.indent(8).stripTrailing(),
-                                        "ASSERTION",
-                                        checks
-                                                ? "story.warn(\"The test checks only exit codes, until you write yourAssertion.\");"
-                                                : "missing.add(\"The test checks nothing, until you write yourAssertion.\");",
-                                        "LAUNCH",
-                                        launch.indent(8).stripTrailing(),
-                                        "HELPERS",
-                                        helpers))
-                        .replaceAll("(?m)^ +$", ""),
-                notes);
-    }
-
-    private void tellStory() {
-        replay.warnings().forEach(warning -> story.add("story.warn(" + JavaSource.literal(warning) + ");"));
-        int lastHealing = lastHealing();
-        for (Action action : replay.actions()) {
-            if (action instanceof Pause pause) {
-                story.add("after(" + pause.step() + ", \"" + pause.moment().label() + "\", "
-                        + JavaSource.duration(pause.time()) + ");");
-            } else if (action instanceof Follow follow) {
-                story.add("follow(" + JavaSource.literal(follow.word()) + ", " + JavaSource.literals(follow.nodes())
-                        + ");");
-            } else if (action instanceof Step step) {
-                tell(step, step.number() == lastHealing);
-            }
-        }
-        if (lastHealing == 0) {
-            story.add(LibraryCalls.ASSERTION);
-        }
-        Stream.concat(omissions.stream(), replay.omissions().stream())
-                .forEach(omission -> story.add("missing.add(" + JavaSource.literal(omission) + ");"));
-    }
-
-    /** The first step that heals after the last fault has begun; 0 if none does, or if a restart comes last, when no fault holds. */
-    private int lastHealing() {
-        int healing = 0;
-        for (Step step : replay.steps()) {
-            if (!step.injected().isEmpty()) {
-                healing = 0;
-            }
-            if (healing == 0 && !step.healed().isEmpty() && !step.words().is("restart")) {
-                healing = step.number();
-            }
-        }
-        return healing;
-    }
-
-    private void tell(Step step, boolean asserts) {
-        CommandWords words = step.words();
-        if (asserts && !words.has("--for")) {
-            story.add(LibraryCalls.ASSERTION);
-        }
-        if (repairs && words.has(NoRepair.OPTION)) {
-            repairs = false;
-            story.add("cluster.disableRepair();");
-        } else if (!repairs
-                && step.recorded().observations().values(Observation.Step.class).stream()
-                        .anyMatch(seen -> seen.id().equals(Optional.of(Help.STEP_ID)))) {
-            omissions.add("Not replayed, since a test cannot turn repair on again: Nonet's help in step "
-                    + step.number() + ".");
-        }
-        List<String> statements = new LibraryCalls(java, step, movable).statements(asserts);
-        boolean failed = step.recorded().exitCode().orElse(ExitCode.OK) != ExitCode.OK;
-        String description = words.toString();
-        if (statements.isEmpty()) {
-            if (words.is("resume") && !failed) {
-                omissions.add("Not replayed, since no fault had paused that service: step " + step.number() + ".");
-            }
-            description = "skip, as it changed no fault in the record: " + description;
-        } else if (failed && !words.is("exec")) {
-            statements = List.of("fails(" + LibraryCalls.lambda(statements) + ");");
-        }
-        story.add((step.overlaps() ? "meanwhile(" : "step(") + step.number() + ", " + JavaSource.literal(description)
-                + ", " + LibraryCalls.lambda(statements) + ");\n");
-    }
-
-    private String launch() {
-        List<String> before = new ArrayList<>();
-        List<String> after = new ArrayList<>();
+        List<String> fields = new ArrayList<>();
+        List<String> body = new ArrayList<>(List.of(java.type(Operator.class) + " operator = Operator.on(cluster);"));
         for (SecretVariables.Variable secret : replay.secrets()) {
-            String otherwise = secret.tokenOf()
-                    .map(this::operatorToken)
-                    .or(() -> secret.placeholder().map(JavaSource::literal))
-                    .orElse("null");
-            (secret.tokenOf().isPresent() ? after : before)
-                    .add("secret(" + JavaSource.literal(secret.name()) + ", " + otherwise + ");");
+            if (secret.tokenOf().isPresent()) {
+                body.add(definition(secret));
+            } else {
+                fields.add("private static final " + definition(secret));
+            }
         }
-        replay.files()
-                .forEach((path, file) ->
-                        before.add("write(" + JavaSource.literal(path) + ", " + JavaSource.text(Piece.of(file.text()))
-                                + (file.isExecutable() ? ").toFile().setExecutable(true, false);" : ");")));
-        before.add("nonet = NonetCluster.of(TopologyFile.parse(\"nonet.yaml\", "
-                + JavaSource.literal(TopologyFile.write(replay.topology()))
-                + (replay.files().isEmpty() ? "" : ", files::get") + "));\nnonet.start();\ncluster = nonet.cluster();");
-        before.addAll(after);
-        return String.join("\n", before);
+        body.addAll(steps.statements());
+        Optional<String> annotation = annotation();
+        if (annotation.isEmpty()) {
+            fields.add(extension());
+        }
+        String method = "@" + java.type("org.junit.jupiter.api.Test") + "\nvoid replaysTheIncident(" + parameters()
+                + " {\n" + String.join("\n", body).indent(4) + "}";
+        List<String> notes = steps.notes();
+        String comments = Stream.concat(
+                        Stream.of("Replays the run " + replay.run() + " on a new cluster."),
+                        notes.stream().map("- "::concat))
+                .map(JavaSource::comment)
+                .collect(Collectors.joining("\n"));
+        String members = Stream.concat(fields.stream(), Stream.of(method)).collect(Collectors.joining("\n\n"));
+        String text = packageLine + java.imports() + "\n" + comments + "\n" + annotation.orElse("") + "class " + name
+                + " {\n" + members.indent(4) + "}\n";
+        return new Export(text.replaceAll("(?m)^ +$", ""), notes);
+    }
+
+    private String parameters() {
+        String cluster = java.type(Cluster.class) + " cluster";
+        if (replay.steps().stream().allMatch(step -> step.call().paths().isEmpty())) {
+            return cluster + ")";
+        }
+        return cluster + ", @" + java.type("org.junit.jupiter.api.io.TempDir") + " " + java.type(Path.class)
+                + " folder)"
+                + (replay.files().keySet().stream().anyMatch(path -> path.startsWith("files/"))
+                        ? " throws " + java.type(IOException.class)
+                        : "");
+    }
+
+    private String definition(SecretVariables.Variable secret) {
+        String name = JavaSource.literal(secret.name());
+        return "String " + secret.name() + " = "
+                + secret.tokenOf()
+                        .map(this::operatorToken)
+                        .or(() -> secret.placeholder().map(JavaSource::literal))
+                        .map(otherwise -> JavaSource.call("System.getenv().getOrDefault", List.of(name, otherwise)))
+                        .orElseGet(() -> JavaSource.call(
+                                java.type(Objects.class) + ".requireNonNull",
+                                List.of(
+                                        "System.getenv(" + name + ")",
+                                        JavaSource.literal("the environment variable " + secret.name()))))
+                + ";";
     }
 
     private String operatorToken(String system) {
@@ -188,32 +110,64 @@ final class JunitReplay {
                 : "cluster.operatorToken(" + java.constant(Agent.valueOf(system)) + ").orElseThrow()";
     }
 
-    /** Each part of the file begins with the calls that need it, and comes after the parts that make them. */
-    private String helpers(String code) {
-        StringBuilder helpers = new StringBuilder();
-        for (String part : Export.template("helpers.txt").substring(2).split("(?m)^# ", -1)) {
-            String[] callsAndText = part.split("\n", 2);
-            if (Pattern.compile("(?<![\\w.])(" + callsAndText[0] + ")\\(")
-                    .matcher(code + helpers)
-                    .find()) {
-                helpers.append('\n').append(withoutImports(callsAndText[1]).indent(4));
+    /** Empty if it cannot describe the topology. The cluster is a fresh one, since operations change it for good. */
+    private Optional<String> annotation() {
+        Topology topology = replay.topology();
+        return Stream.of(Layout.values()).filter(this::describes).findFirst().map(layout -> {
+            List<String> values = new ArrayList<>();
+            if (layout != Layout.NINE) {
+                values.add("layout = " + JavaSource.literal(layout.label()));
             }
-        }
-        long slowest = replay.steps().stream()
-                .filter(step -> step.words().is("exec"))
-                .mapToLong(step -> Duration.between(
-                                step.recorded().started(), step.recorded().ended())
-                        .toSeconds())
-                .max()
-                .orElse(0);
-        return Export.fill(
-                helpers.toString(), Map.of("LIMIT", Long.toString(Math.max(EXEC_LIMIT.toSeconds(), 3 * slowest))));
+            List<String> flags = List.of("noConsul", "acl", "plainApi", "connect", "vault", "offline");
+            List<Boolean> set = List.of(
+                    !topology.hasConsul(),
+                    topology.acl(),
+                    topology.plainApi(),
+                    topology.connect(),
+                    topology.vault(),
+                    topology.offline());
+            flags.stream().filter(flag -> set.get(flags.indexOf(flag))).forEach(flag -> values.add(flag + " = true"));
+            topology.agents()
+                    .forEach(agent -> values.add(agent.label() + " = "
+                            + JavaSource.literal(topology.versions().of(agent))));
+            values.add("fresh = true");
+            return JavaSource.call("@" + java.type(NonetTest.class), values) + "\n";
+        });
     }
 
-    private String withoutImports(String template) {
-        return Pattern.compile("(?m)^import (.*);\n").matcher(template).replaceAll(line -> {
-            java.imports().add(line.group(1));
-            return "";
-        });
+    private boolean describes(Layout layout) {
+        Topology wanted = replay.topology();
+        try {
+            Topology described = Topology.builder()
+                    .consul(wanted.hasConsul())
+                    .acl(wanted.acl())
+                    .plainApi(wanted.plainApi())
+                    .connect(wanted.connect())
+                    .vault(wanted.vault())
+                    .offline(wanted.offline())
+                    .layout(layout)
+                    .build();
+            for (Agent agent : wanted.agents()) {
+                described = described.withVersion(agent, wanted.versions().of(agent));
+            }
+            return TopologyFile.write(described).equals(TopologyFile.write(wanted));
+        } catch (TopologyException e) {
+            return false;
+        }
+    }
+
+    private String extension() {
+        List<String> arguments = new ArrayList<>(
+                List.of(JavaSource.literal("nonet.yaml"), JavaSource.literal(TopologyFile.write(replay.topology()))));
+        List<String> files = TopologyFile.configurationFiles(replay.topology()).keySet().stream()
+                .map(path ->
+                        java.type(Map.class) + ".entry(" + JavaSource.literal(path) + ", " + steps.content(path) + ")")
+                .toList();
+        if (!files.isEmpty()) {
+            arguments.add("Map.ofEntries(" + String.join(", ", files) + ")::get");
+        }
+        return "@" + java.type("org.junit.jupiter.api.extension.RegisterExtension") + "\nstatic final "
+                + java.type(NonetExtension.class) + " nonet = NonetExtension.builder().fresh().topology("
+                + java.type(TopologyFile.class) + ".parse(" + String.join(", ", arguments) + ")).build();";
     }
 }

@@ -1,7 +1,5 @@
 package io.nonet.cli.export;
 
-import io.nonet.cli.export.Replay.Moment;
-import io.nonet.cli.export.Replay.Pause;
 import io.nonet.cli.export.Replay.Step;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
@@ -14,13 +12,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Decides the pauses between the steps. During a fault they count from the step that has changed the cluster, so commands that are faster
+ * Decides the pauses between the steps of a script. During a fault they count from the step that has changed the cluster, so commands that are faster
  * or slower in the replay do not change the fault's length.
  */
 final class Pacing {
@@ -39,6 +38,20 @@ final class Pacing {
     /** The programs that restart or operate by hand. */
     private static final Pattern OPERATES =
             Pattern.compile("\\b(sv (?!status)\\w+|p?kill|restart|leave|drain|remove-peer)\\b");
+
+    /** Waits until this time has passed since a moment of an earlier step. */
+    record Pause(Duration time, int step, Moment moment) {}
+
+    enum Moment {
+        STARTED,
+        /** Its faults have their effect. */
+        CONFIRMED,
+        ENDED;
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private record Event(Instant time, int step, Moment moment) {
         Pause until(Instant end) {
@@ -111,7 +124,7 @@ final class Pacing {
             Optional<Instant> confirmed = timeOf(FaultStage.PROVED, step.recorded());
             if (!step.recorded().ended().isAfter(now)) {
                 events.put(new Event(step.recorded().ended(), step.number(), Moment.ENDED), step);
-            } else if (step.words().has("--for")
+            } else if (step.call().lasting().isPresent()
                     && confirmed.isPresent()
                     && confirmed.get().isAfter(latest.time)
                     && confirmed.get().isBefore(now)) {
@@ -138,12 +151,10 @@ final class Pacing {
         if (event.moment == Moment.ENDED) {
             running.remove(step);
             step.healed().forEach(faults::remove);
-            if (step.words().has("--for")) {
+            if (step.call().lasting().isPresent()) {
                 // Another command may have healed them earlier.
                 step.injected().forEach(faults::remove);
-            } else if (step.words().is("heal", "start")
-                    && step.words().operands().isEmpty()) {
-                // Also those that have ended with their machines.
+            } else if (step.healsAll()) {
                 faults.values()
                         .removeIf(began -> began.time.isBefore(step.recorded().started()));
             }
@@ -152,12 +163,12 @@ final class Pacing {
 
     /** For how long the cluster may react to a step; zero if it changes nothing that Nonet knows of. */
     private static Duration reaction(Step step) {
-        CommandWords words = step.words();
-        if (words.is("exec", "cp", "snapshot save")) {
-            return OPERATES.matcher(String.join(" ", words.program())).find() ? AFTER_OPERATION : Duration.ZERO;
+        Call call = step.call();
+        if (!call.changesCluster()) {
+            return OPERATES.matcher(String.join(" ", call.data().program())).find() ? AFTER_OPERATION : Duration.ZERO;
         }
-        boolean isFault = !step.injected().isEmpty() && !words.is("restart");
-        return isFault || words.is("heal", "resume") ? AFTER_HEALING : AFTER_OPERATION;
+        boolean isFault = !step.injected().isEmpty() && !call.invokes("restart");
+        return isFault || call.invokes("heal", "healIds", "resume") ? AFTER_HEALING : AFTER_OPERATION;
     }
 
     /** When the last of a command's faults reached this stage. */

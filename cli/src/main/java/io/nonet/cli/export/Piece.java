@@ -3,56 +3,65 @@ package io.nonet.cli.export;
 import io.nonet.cli.command.SecretMask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** A part of a recorded text. That of a secret is the name of its variable. */
-record Piece(Kind kind, String text) {
-    enum Kind {
-        TEXT,
-        SECRET,
-        NODE
-    }
+/** A part of a recorded text. */
+sealed interface Piece {
+    record Text(String text) implements Piece {}
 
-    /** A node in a list, a link, an option, or before a path. */
-    private static final Pattern IN_OWN_WORD = Pattern.compile("(?<![^,>=])([a-z0-9-]+)(?![^,>:])");
+    record Secret(String variable) implements Piece {}
 
-    /** A word that is only a node, perhaps with the region, as Nomad names its servers. */
-    private static final Pattern IN_PROGRAM = Pattern.compile("\\A(?:-[\\w-]+=)?([a-z0-9-]+)(?:\\.global)?\\z");
+    record Found(Lookup lookup) implements Piece {}
+
+    /** What may be a name or an ID. A node's may have its region or its domain after it, but no extension of a file. */
+    Pattern NAME = Pattern.compile(
+            "(?<![\\w-])(?:\\p{XDigit}{8}-\\.\\.\\.|[a-z0-9][a-z0-9-]*+(?!\\w|\\.(?!global|node|dc)\\w))");
 
     static List<Piece> of(String text) {
         List<Piece> pieces = new ArrayList<>();
         int done = 0;
         for (MatchResult mark : SecretMask.MARK.matcher(text).results().toList()) {
-            pieces.add(new Piece(Kind.TEXT, text.substring(done, mark.start())));
-            pieces.add(new Piece(Kind.SECRET, mark.group(1)));
+            pieces.add(new Text(text.substring(done, mark.start())));
+            pieces.add(new Secret(mark.group(1)));
             done = mark.end();
         }
-        pieces.add(new Piece(Kind.TEXT, text.substring(done)));
-        pieces.removeIf(piece -> piece.text.isEmpty());
+        pieces.add(new Text(text.substring(done)));
+        pieces.removeIf(new Text("")::equals);
         return pieces;
     }
 
-    static List<Piece> ofOwn(String word, Set<String> nodes) {
-        return withNodes(word, IN_OWN_WORD, nodes);
-    }
-
-    static List<Piece> ofProgram(String word, Set<String> nodes) {
-        return withNodes(word, IN_PROGRAM, nodes);
-    }
-
-    private static List<Piece> withNodes(String word, Pattern place, Set<String> nodes) {
+    /** With what the names and IDs of the record stand for. */
+    static List<Piece> of(String word, Map<String, Lookup> meanings) {
         List<Piece> pieces = new ArrayList<>();
         int done = 0;
-        for (MatchResult name : place.matcher(word).results().toList()) {
-            if (nodes.contains(name.group(1))) {
-                pieces.addAll(of(word.substring(done, name.start(1))));
-                pieces.add(new Piece(Kind.NODE, name.group(1)));
-                done = name.end(1);
+        for (MatchResult name : NAME.matcher(word).results().toList()) {
+            Lookup meaning = meanings.get(name.group());
+            // Within a sentence or a script, a node's name without a digit may be an ordinary word.
+            boolean isPlain =
+                    name.group().matches("[a-z]+") && !(meaning instanceof Lookup.Prefix) && word.contains(" ");
+            if (meaning != null && !(meaning instanceof Lookup.Same) && !isPlain) {
+                pieces.addAll(of(word.substring(done, name.start())));
+                pieces.add(new Found(meaning));
+                done = name.end();
             }
         }
         pieces.addAll(of(word.substring(done)));
         return pieces;
+    }
+
+    /** Each once, in their order. */
+    static List<String> names(List<String> texts) {
+        return texts.stream()
+                .flatMap(text -> NAME.matcher(text).results())
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+    }
+
+    static List<String> names(List<String> texts, Set<String> among) {
+        return names(texts).stream().filter(among::contains).toList();
     }
 }

@@ -10,17 +10,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Gives the files of the user's computer places in the replay's folder, so that a replay reads and writes nothing outside of it. */
 final class ReplayFiles {
-    private static final Pattern ON_NODE = Pattern.compile("(?s)[a-z0-9][^/]*:/.*");
-
     record Content(String text, boolean isExecutable) {}
 
     private final SecretVariables secrets;
@@ -39,47 +35,34 @@ final class ReplayFiles {
         return texts;
     }
 
-    static boolean isOnNode(String path) {
-        return ON_NODE.matcher(path).matches();
-    }
-
-    /** The command with the replay's paths; empty if it reads something that neither the record nor an earlier step has. */
-    Optional<CommandWords> relocate(int step, CommandWords typed, RecordedCommand recorded) {
-        List<String> operands = typed.operands();
-        if (typed.is("snapshot save") || (typed.is("cp") && isOnNode(operands.get(0)))) {
-            String target = operands.get(operands.size() - 1);
+    /** The call with the replay's paths; empty if it reads something that neither the record nor an earlier step has. */
+    Optional<Call> relocate(int step, Call typed, RecordedCommand recorded) {
+        if (typed.invokes("saveSnapshot", "download")) {
+            Path target = typed.paths().get(0);
             Path place = Path.of("saved-" + step);
-            written.put(Path.of(target).normalize(), place);
-            if (typed.is("cp")) {
+            written.put(target.normalize(), place);
+            if (typed.invokes("download")) {
                 // If the target was a folder, it has got the copy inside it.
-                written.put(Path.of(target, fileName(operands.get(0))).normalize(), place);
+                written.put(target.resolve(fileName(typed.texts().get(1))).normalize(), place);
             }
-            return Optional.of(typed.replacing(target, place.toString()));
+            return Optional.of(typed.moving(target, place.toString()));
         }
-        List<String> inputs =
-                switch (typed.name()) {
-                    case "cp" -> List.of(operands.get(0));
-                    case "configure" -> List.of(operands.get(operands.size() - 1));
-                    case "snapshot restore" ->
-                        Stream.concat(operands.stream(), typed.value("--keystore").stream())
-                                .toList();
-                    default -> List.of();
-                };
-        CommandWords words = typed;
-        for (String input : inputs) {
-            Optional<String> place = recorded.files()
-                    .getOrDefault(input, Optional.empty())
-                    .flatMap(copy -> include(copy, "files/" + step + "/" + fileName(input)))
-                    // The name matters to cp, and the replay's is another.
-                    .or(() -> typed.is("snapshot restore")
-                            ? writtenEarlier(Path.of(input).normalize())
+        Map<Path, Optional<Path>> copies = new LinkedHashMap<>();
+        recorded.files().forEach((name, copy) -> copies.put(Path.of(name), copy));
+        Call call = typed;
+        for (Path input : typed.paths()) {
+            Optional<String> place = copies.getOrDefault(input, Optional.empty())
+                    .flatMap(copy -> include(copy, "files/" + step + "/" + fileName(input.toString())))
+                    // The name matters to the others, and the replay's is another.
+                    .or(() -> typed.invokes("restoreSnapshot", "restoreSnapshotWithKeystore")
+                            ? writtenEarlier(input.normalize())
                             : Optional.empty());
             if (place.isEmpty()) {
                 return Optional.empty();
             }
-            words = words.replacing(input, place.get());
+            call = call.moving(input, place.get());
         }
-        return Optional.of(words);
+        return Optional.of(call);
     }
 
     private Optional<String> writtenEarlier(Path input) {

@@ -1,27 +1,25 @@
 package io.nonet.cli.export;
 
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.export.Replay.Action;
-import io.nonet.cli.export.Replay.Follow;
 import io.nonet.cli.export.Replay.Step;
 import io.nonet.cluster.LaunchedTopology;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.CommandCalled;
+import io.nonet.observe.TimedObservation;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.reports.model.KeptHistory;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -30,28 +28,6 @@ import java.util.stream.Stream;
 
 /** Chooses the commands of a record that can be replayed, and says why it leaves the others out. */
 final class ReplayReader {
-    private static final Set<String> REPLAYED = Set.of(
-            "exec",
-            "cp",
-            "partition",
-            "slow",
-            "loss",
-            "disk",
-            "starve",
-            "kill",
-            "pause",
-            "resume",
-            "restart",
-            "seal",
-            "heal",
-            "upgrade",
-            "configure",
-            "node",
-            "snapshot",
-            "rotate",
-            "stop",
-            "start");
-
     /** The commands that let the user call the cluster directly. */
     private static final Set<String> OPENING = Set.of("env", "ui", "forward");
 
@@ -59,10 +35,12 @@ final class ReplayReader {
     private static final Pattern NEEDS_INPUT = Pattern.compile(
             "(?s)(\\S*/)?((ba|da)?sh( -[ilsex]+)*|(ba|da)?sh -c cat *>[^<]*|(tee|vim?|nano) .*|(consul|nomad|vault) .*[ =]-|curl .*@-( .*)?)");
 
+    private record Replayed(Call call, RecordedCommand recorded) {}
+
     private final Topology topology;
     private final SecretVariables secrets;
     private final ReplayFiles files;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<Replayed> steps = new ArrayList<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<String> omissions = new ArrayList<>();
 
@@ -77,10 +55,15 @@ final class ReplayReader {
         Topology topology = LaunchedTopology.read(run.folder())
                 .orElseThrow(() -> new WrongFileException("Cannot replay the run " + name
                         + ": it has no record of a kept cluster. Name a run of nonet up."));
-        return read(name, topology, run.commands(), run.isFull());
+        return read(name, topology, run.commands(), KeptHistory.read(run.runFile()), run.isFull());
     }
 
-    static Replay read(String name, Topology topology, List<RecordedCommand> commands, boolean isFull) {
+    static Replay read(
+            String name,
+            Topology topology,
+            List<RecordedCommand> commands,
+            List<TimedObservation<?>> history,
+            boolean isFull) {
         ReplayReader reader = new ReplayReader(topology);
         commands.forEach(reader::add);
         if (isFull) {
@@ -90,125 +73,120 @@ final class ReplayReader {
             throw new WrongFileException("Cannot replay the run " + name
                     + ": it has no fault, operation or nonet exec. Calls past Nonet are not recorded.");
         }
+        if (history.isEmpty()) {
+            reader.warnings.add(
+                    "The record has no logs yet, so it knows no leaders or allocations. Run nonet report, and export again.");
+        }
+        List<Step> steps = reader.steps(history);
         return new Replay(
                 name,
                 reader.toLaunch(),
                 reader.files.texts(),
                 reader.secrets.all(),
-                reader.actions(commands),
+                steps,
+                history,
+                commands.stream()
+                        .filter(command -> command.words().get(0).equals("down"))
+                        .map(RecordedCommand::started)
+                        .findFirst(),
                 List.copyOf(reader.warnings),
                 reader.omissions);
     }
 
     private void add(RecordedCommand command) {
-        CommandWords words = CommandWords.of(command.words());
         String name = command.words().get(0);
+        // The records of earlier releases have only the words.
+        Optional<Call> call = command.observations().values(CommandCalled.class).stream()
+                .findFirst()
+                .or(() -> Calls.of(command.words(), topology))
+                .map(Call::new);
         boolean changedFaults =
                 !command.observations().values(Observation.Fault.class).isEmpty();
-        if (name.equals("down") || (isWrongUsage(words, command) && !changedFaults)) {
+        if (name.equals("down") || (isWrongUsage(call, command) && !changedFaults)) {
             return;
         }
         if (OPENING.contains(name)) {
             warnings.add("Not captured: calls that went past Nonet after nonet " + name + ".");
-        } else if (!REPLAYED.contains(name)) {
-            omit(words, name.equals("image") ? "the record has no images" : "it is no fault, operation or exec");
+        } else if (call.isEmpty()) {
+            omit(command, name.equals("image") ? "the record has no images" : "it is no fault, operation or exec");
         } else if (command.exitCode().isEmpty() && !changedFaults) {
-            omit(words, "it was interrupted or killed, or still runs");
+            omit(command, "it was interrupted or killed, or still runs");
         } else if (command.usedStandardInput()
-                && NEEDS_INPUT.matcher(String.join(" ", words.program())).matches()) {
-            omit(words, "the record lacks what was typed or piped into it");
+                && NEEDS_INPUT
+                        .matcher(String.join(" ", call.get().data().program()))
+                        .matches()) {
+            omit(command, "the record lacks what was typed or piped into it");
         } else {
-            files.relocate(steps.size() + 1, words, command)
+            files.relocate(steps.size() + 1, call.get(), command)
                     .ifPresentOrElse(
                             relocated -> addStep(relocated, command),
-                            () -> omit(words, "the record has only small text files"));
+                            () -> omit(command, "the record has only small text files"));
         }
     }
 
     /** A program on a node may end with the same code. */
-    private boolean isWrongUsage(CommandWords words, RecordedCommand command) {
+    private boolean isWrongUsage(Optional<Call> call, RecordedCommand command) {
         Set<String> known = new HashSet<>();
         topology.nodes().forEach(node -> known.add(node.name()));
         command.observations().values(Observation.NodesNamed.class).forEach(named -> known.add(named.word()));
-        boolean ranProgram = !words.program().isEmpty()
-                && known.containsAll(List.of(String.join(",", words.operands()).split(",", -1)));
+        boolean ranProgram = call.isPresent()
+                && call.get().invokes("exec")
+                && known.containsAll(List.of(call.get().texts().get(0).split(",", -1)));
         return command.exitCode().equals(OptionalInt.of(ExitCode.USAGE)) && !ranProgram;
     }
 
-    private void omit(CommandWords words, String reason) {
-        omissions.add("Not replayed, since " + reason + ": nonet " + words + " (after "
+    private void omit(RecordedCommand command, String reason) {
+        omissions.add("Not replayed, since " + reason + ": nonet " + Call.describe(command.words()) + " (after "
                 + (steps.isEmpty() ? "the launch" : "step " + steps.size()) + ")");
     }
 
-    private void addStep(CommandWords typed, RecordedCommand command) {
+    private void addStep(Call typed, RecordedCommand command) {
         int number = steps.size() + 1;
-        CommandWords words = secrets.inStep(number, typed);
+        Call call = secrets.inStep(number, typed);
         if (command.usedStandardInput()) {
             omissions.add("Not captured: the standard input of step " + number + ". It is empty in the replay.");
         }
         if (command.exitCode().isEmpty()) {
             warnings.add("Step " + number
                     + " was interrupted or killed. The replay does to faults what it had done by then.");
-            words = asFarAsItGot(words, command);
+            call = asFarAsItGot(call, command);
         }
-        steps.add(new Step(number, words, command, false));
+        steps.add(new Replayed(call, command));
     }
 
-    private static CommandWords asFarAsItGot(CommandWords words, RecordedCommand command) {
-        CommandWords untimed = words.without("--for").without("--wait");
+    private static Call asFarAsItGot(Call call, RecordedCommand command) {
         Optional<Instant> healed = Pacing.timeOf(FaultStage.HEALED, command);
-        if (!words.has("--for") || healed.isEmpty()) {
-            return untimed;
+        if (call.lasting().isEmpty() || healed.isEmpty()) {
+            return call.cutShort(Optional.empty());
         }
         Instant began = Pacing.timeOf(FaultStage.PROVED, command).orElse(healed.get());
-        return untimed.with(
-                "--for", Math.max(1, Duration.between(began, healed.get()).toSeconds()) + "s");
+        return call.cutShort(Optional.of(Duration.ofSeconds(
+                Math.max(1, Duration.between(began, healed.get()).toSeconds()))));
     }
 
-    private List<Action> actions(List<RecordedCommand> commands) {
-        List<Action> actions = new ArrayList<>();
-        Pacing pacing = new Pacing(
-                steps.isEmpty() ? Instant.EPOCH : steps.get(0).recorded().started());
-        for (Step alone : steps) {
-            boolean overlaps = alone.number() < steps.size()
-                    && steps.get(alone.number())
-                            .recorded()
-                            .started()
-                            .isBefore(alone.recorded().ended());
-            Step step = new Step(alone.number(), alone.words(), alone.recorded(), overlaps);
-            actions.addAll(pacing.before(step));
-            roles(step).stream().filter(role -> matters(role, step)).forEach(actions::add);
-            actions.add(step);
-        }
-        actions.addAll(pacing.atEnd(commands.stream()
-                .filter(command -> command.words().get(0).equals("down"))
-                .map(RecordedCommand::started)
-                .findFirst()));
-        return actions;
-    }
-
-    /** What the words for leaders and followers meant in a step. */
-    static List<Follow> roles(Step step) {
-        Map<String, Set<String>> meanings = new LinkedHashMap<>();
-        for (Observation.NodesNamed named : step.recorded().observations().values(Observation.NodesNamed.class)) {
-            if (named.word().matches("(leader|followers?):\\w+")) {
-                meanings.computeIfAbsent(named.word(), word -> new LinkedHashSet<>())
-                        .addAll(named.nodes());
+    private List<Step> steps(List<TimedObservation<?>> history) {
+        Meanings meanings =
+                new Meanings(topology, steps.stream().map(Replayed::call).toList(), warnings::add, omissions::add);
+        List<Step> numbered = new ArrayList<>();
+        for (Replayed step : steps) {
+            int number = numbered.size() + 1;
+            RecordedCommand recorded = step.recorded();
+            boolean overlaps = number < steps.size()
+                    && steps.get(number).recorded().started().isBefore(recorded.ended());
+            List<Lookup.Variable> lookups =
+                    meanings.before(number, step.call(), recorded, new ClusterState(history, recorded.started()));
+            Optional<Failure> failure = Failure.of(recorded, topology);
+            if (failure.isEmpty() && recorded.exitCode().orElse(ExitCode.OK) != ExitCode.OK) {
+                warnings.add("The record lacks the error of step " + number
+                        + ", as when it had a terminal. So another error can pass for it.");
             }
+            numbered.add(new Step(number, step.call(), recorded, overlaps, lookups, meanings.now(), failure));
         }
-        List<Follow> roles = new ArrayList<>();
-        meanings.forEach((word, nodes) -> roles.add(new Follow(
-                String.join(",", Collections.nCopies(word.startsWith("follower:") ? nodes.size() : 1, word)),
-                List.copyOf(nodes))));
-        return roles;
-    }
-
-    /** A mere look at the leader gives no other names to the nodes, unless the user goes on to name that one. */
-    private boolean matters(Follow role, Step step) {
-        return !step.words().is("exec", "cp")
-                || steps.stream().skip(step.number()).anyMatch(later -> !later.words()
-                        .named(Set.copyOf(role.nodes()))
-                        .isEmpty());
+        files.texts().forEach((path, file) -> Piece.names(List.of(file.text())).stream()
+                .filter(word -> meanings.now().containsKey(word))
+                .forEach(word -> warnings.add("The file " + VisibleText.of(path) + " has " + word
+                        + ", which stays as it is there, while the steps look it up.")));
+        return numbered;
     }
 
     /** In any subnet, so that it can run beside the recorded cluster, unless addresses are needed. */
@@ -218,7 +196,7 @@ final class ReplayReader {
         String prefix = subnet.substring(0, subnet.lastIndexOf('.') + 1);
         Stream<String> texts = Stream.concat(
                 files.texts().values().stream().map(ReplayFiles.Content::text),
-                steps.stream().flatMap(step -> step.words().program().stream()));
+                steps.stream().flatMap(step -> step.call().data().program().stream()));
         if (texts.noneMatch(text -> text.contains(prefix))) {
             return builder.anySubnet().build();
         }

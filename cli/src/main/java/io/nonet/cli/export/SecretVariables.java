@@ -46,14 +46,11 @@ final class SecretVariables {
         return declare(text, VisibleText.of(path), List.of());
     }
 
-    CommandWords inStep(int number, CommandWords words) {
-        return new CommandWords(
-                words.own().stream()
-                        .map(word -> declare(word, "step " + number, List.of()))
-                        .toList(),
-                words.program().stream()
-                        .map(word -> declare(word, "step " + number, words.program()))
-                        .toList());
+    Call inStep(int number, Call call) {
+        // Each word of a program is there twice: as a word, and as an argument.
+        Map<String, String> declared = new HashMap<>();
+        return call.withTexts(text -> declared.computeIfAbsent(
+                text, any -> declare(text, "step " + number, call.data().program())));
     }
 
     private String declare(String text, String use, List<String> program) {

@@ -3,6 +3,7 @@ package io.nonet.cli.record;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.SecretMask;
+import io.nonet.cli.export.Calls;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.observe.FileErrors;
@@ -126,8 +127,14 @@ public final class CommandRecorder {
             timeline.keepSecret(cluster.directory().secrets());
             timeline.addListener(file);
             timeline.record(RunFileReader.read(run.runFile()).started());
+            TypedIds ids = TypedIds.in(words, cluster);
             StoredValues.lend(cluster.directory(), stored -> {
-                timeline.record(new CommandStarted(SecretMask.words(words, stored)));
+                List<String> masked = SecretMask.words(ids.words(), stored);
+                timeline.record(new CommandStarted(masked));
+                if (!TRACED.contains(words.get(0))) {
+                    Calls.of(masked, cluster.topology()).ifPresent(timeline::record);
+                }
+                ids.nodes().forEach(timeline::record);
                 for (int i = 0; i < inputs.size(); i++) {
                     timeline.record(
                             input(run, inputs.get(i), run.commandsFolder().resolve(id + "-" + i), stored));

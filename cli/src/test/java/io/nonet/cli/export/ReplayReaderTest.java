@@ -4,14 +4,16 @@ import static io.nonet.cli.export.TestingRecord.injected;
 import static io.nonet.cli.export.TestingRecord.reached;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.export.Replay.Action;
-import io.nonet.cli.export.Replay.Moment;
-import io.nonet.cli.export.Replay.Pause;
+import io.nonet.cli.export.Pacing.Moment;
+import io.nonet.cli.export.Pacing.Pause;
 import io.nonet.cli.export.Replay.Step;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
+import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,7 +59,9 @@ class ReplayReaderTest {
                 .saw(2, injected("f1"), reached("f1", FaultStage.PROVED))
                 .saw(9, reached("f1", FaultStage.HEALED));
 
-        assertThat(record.replay().steps().get(0).words().value("--for")).contains("7s");
+        Call call = record.replay().steps().get(0).call();
+        assertThat(call.words()).containsExactly("kill", "node-0", "--for=7s");
+        assertThat(call.lasting()).contains(Duration.ofSeconds(7));
     }
 
     @Test
@@ -72,14 +76,47 @@ class ReplayReaderTest {
                 .replay();
 
         assertThat(replay.steps()).isEmpty();
-        assertThat(replay.warnings()).hasSize(1);
+        assertThat(replay.warnings()).anyMatch(warning -> warning.contains("nonet env"));
         assertThat(replay.omissions()).hasSize(4);
     }
 
-    private List<Action> pauses() {
-        return record.replay().actions().stream()
-                .filter(Pause.class::isInstance)
-                .toList();
+    @Test
+    void takesTheRecordedCallAndNotItsWords() {
+        Observation call =
+                Calls.of(List.of("rotate", "ca"), Topology.nineNodes()).orElseThrow();
+
+        assertThat(record.ran(0, "heal", call).replay().steps().get(0).call().invokes("rotateCa"))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1a2b3c4d", "1a2b3c4d-1111-4222-8333-444455556666"})
+    void namesTheStepOfAnIdThatItDoesNotKnow(String id) {
+        assertThat(record.ran(0, "exec node-0 -- nomad eval status " + id)
+                        .replay()
+                        .omissions())
+                .singleElement()
+                .asString()
+                .contains("step 1", "ID");
+    }
+
+    @Test
+    void anErrorIsComparedWithoutWhatDiffersByNature() {
+        record.failed(
+                0,
+                "exec node-0 -- false",
+                "2027-01-03T10:00:01.5Z Error querying \"1a2b3c4d\" on node-1: Unexpected response code: 500 (rpc error making call: dial tcp 10.83.7.11:8300: i/o timeout after 1.5s)");
+
+        assertThat(record.replay().steps().get(0).failure().orElseThrow().phrases())
+                .containsExactly("Error querying", "Unexpected response code: 500", "dial tcp", "i/o timeout after");
+    }
+
+    private List<Pause> pauses() {
+        Pacing pacing = new Pacing(Instant.EPOCH);
+        List<Pause> pauses = new ArrayList<>();
+        record.replay().steps().forEach(step -> pauses.addAll(pacing.before(step)));
+        pauses.addAll(pacing.atEnd(Optional.empty()));
+        return pauses;
     }
 
     private static Pause after(int step, int seconds) {

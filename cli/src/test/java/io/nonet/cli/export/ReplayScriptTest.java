@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scripts in a real shell, with a {@code nonet} that only notes its arguments, and whose leader is node-2. */
 class ReplayScriptTest {
@@ -31,6 +33,9 @@ class ReplayScriptTest {
             *'uname -n') echo node-2 ;;
             kill*) echo 'f7  confirmed' ;;
             cp*) cp "$2" ../copied ;;
+            *'node status -t'*) echo '7 99999999-1111-4222-8333-444455556666' ;;
+            *'alloc status -namespace'*) printf '%s\\n' 'lost web web 3 77777777' 'running web web 9 88888888-aaaa' ;;
+            *' refused') echo 'Error at 10.0.0.9:8500: No cluster leader' >&2 && exit 1 ;;
             *' false') exit 1 ;;
             *' hang') exec tail -f /dev/null ;;
             esac
@@ -67,7 +72,6 @@ class ReplayScriptTest {
     void namesAndIdsFollowWhatTheyStoodFor() throws Exception {
         record.ran(0, "kill leader:consul", meant("leader:consul", "node-0"), injected("f3"))
                 .ran(0, "exec node-1,node-2 -- consul force-leave node-0")
-                .ran(0, "pause leader:nomad", meant("leader:nomad", "node-1"))
                 .ran(0, "restart node-0")
                 .ran(0, "heal f3");
 
@@ -75,9 +79,39 @@ class ReplayScriptTest {
         assertThat(String.join(" ", calls()))
                 .containsSubsequence(
                         "kill leader:consul",
-                        "node-1,node-0 -- consul force-leave node-2",
+                        "node-0,node-1 -- consul force-leave node-2",
                         "restart node-2",
                         "heal f7");
+    }
+
+    @Test
+    void idsAreLookedUpOnTheNewCluster() throws Exception {
+        record.changed(0, TestingRecord.running("5e6f7a8b-0000", "node-1"))
+                .ran(
+                        1,
+                        "exec node-0 -- nomad x 1a2b3c4d 1a2b3c4d-... 5e6f",
+                        meant("1a2b3c4d", "node-0"),
+                        meant("1a2b3c4d-...", "node-0"));
+
+        assertThat(exitCode(start())).isZero();
+        assertThat(calls()).containsSequence("x", "99999999", "99999999-1111-4222-8333-444455556666", "8888");
+    }
+
+    @Test
+    void theSameErrorAtAnotherAddressIsTheSameOutcome() throws Exception {
+        record.failed(0, "exec node-0 -- refused", "Error at 10.1.2.3:8501: No cluster leader")
+                .failed(1, "exec node-0 -- false");
+
+        assertThat(exitCode(start())).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Error at 10.0.0.9:8500: Permission denied", ""})
+    void anotherErrorIsAnotherOutcome(String recorded) throws Exception {
+        record.failed(0, "exec node-0 -- refused", recorded.lines().toArray(String[]::new));
+
+        assertThat(exitCode(start())).isEqualTo(ExitCode.FAILED);
+        assertThat(folder.resolve("output")).content().contains("step 1 failed with another error");
     }
 
     @Test

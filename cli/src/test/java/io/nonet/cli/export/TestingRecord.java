@@ -4,6 +4,7 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.internal.FaultJson;
 import io.nonet.cli.command.SecretMask;
+import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observations;
@@ -12,6 +13,7 @@ import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The record of a cluster of three machines, with times in seconds. */
 final class TestingRecord {
@@ -58,6 +61,8 @@ final class TestingRecord {
     private final Path folder;
     private final List<List<TimedObservation<?>>> commands = new ArrayList<>();
 
+    private final List<TimedObservation<?>> history = new ArrayList<>();
+
     TestingRecord(Path folder) {
         this.folder = folder;
     }
@@ -73,6 +78,33 @@ final class TestingRecord {
         return began(second, List.of(line.split(" "))).saw(second, seen).saw(second, new Observation.CommandEnded(0));
     }
 
+    /** An {@code exec} that ends with 1 at once, and these lines of standard error. */
+    TestingRecord failed(int second, String line, String... errors) {
+        return began(second, List.of(line.split(" ")))
+                .saw(
+                        second,
+                        new Observation.CommandOutput("node-0", 1, List.of(), List.of(errors)),
+                        new Observation.CommandEnded(1));
+    }
+
+    /** What the agents' logs and Nomad tell. Call it in the order of time. */
+    TestingRecord changed(int second, Observation... seen) {
+        for (Observation observation : seen) {
+            history.add(new TimedObservation<>(Instant.ofEpochSecond(second), 0, observation));
+        }
+        return this;
+    }
+
+    /** Of Consul; null for none. */
+    static Observation leader(@Nullable String node) {
+        return new Observation.LeaderChanged(
+                ClusterSystem.CONSUL, Optional.ofNullable(node), Optional.empty(), Optional.empty());
+    }
+
+    static Observation running(String id, String node) {
+        return new Observation.AllocationChanged(id, "web", "web", node, "run", "running", Optional.empty());
+    }
+
     TestingRecord began(int second, List<String> words) {
         commands.add(new ArrayList<>());
         return saw(second, new Observation.CommandStarted(SecretMask.words(words)));
@@ -81,7 +113,7 @@ final class TestingRecord {
     TestingRecord saw(int second, Observation... seen) {
         for (Observation observation : seen) {
             commands.get(commands.size() - 1)
-                    .add(new TimedObservation<>(Instant.ofEpochSecond(second), second, observation));
+                    .add(new TimedObservation<>(Instant.ofEpochSecond(second), 0, observation));
         }
         return this;
     }
@@ -116,18 +148,18 @@ final class TestingRecord {
     }
 
     Replay replay() {
-        Topology topology = Topology.builder()
-                .layout(Layout.THREE)
-                .acl(true)
-                .vault(true)
-                .subnet(Subnet.parse("10.83.7.0/24"))
-                .build();
+        return replay(Topology.builder().layout(Layout.THREE).acl(true).vault(true));
+    }
+
+    Replay replay(TopologyBuilder builder) {
+        Topology topology = builder.subnet(Subnet.parse("10.83.7.0/24")).build();
         return ReplayReader.read(
                 "run",
                 topology,
                 commands.stream()
                         .map(seen -> new RecordedCommand(folder, new Observations(seen)))
                         .toList(),
+                history,
                 false);
     }
 }

@@ -13,6 +13,8 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.observe.Observation.CommandCalled;
+import io.nonet.observe.Observation.NodesNamed;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.KeptRun;
@@ -101,6 +103,32 @@ class CommandRecorderTest {
         assertThat(text.replaceAll("(?s)<style>.*</style>", ""))
                 .contains("-- uptime")
                 .doesNotContain("passed", "SUCCESSFUL", "<error");
+    }
+
+    @Test
+    void keepsEachCallAsData() {
+        start("restart --force consul-0 consul").ended(0);
+
+        CommandCalled call =
+                run.commands().get(0).observations().values(CommandCalled.class).get(0);
+        assertThat(call.options()).containsExactly("--force");
+        assertThat(call.operands()).containsExactly("consul-0", "consul");
+        assertThat(call.invocations().get(0))
+                .map(CommandCalled.Invocation::method)
+                .containsExactly("forced", "restart");
+    }
+
+    @Test
+    void anIdOfAClientIsKnownButATokenIsNot() {
+        String id = "1a2b3c4d-1111-4222-8333-444455556666";
+        String token = "9a2b3c4d-1111-4222-8333-444455556666";
+
+        TypedIds ids = TypedIds.of(List.of("nomad node status 1a2b", id, token), Map.of(id, "node-1"), List.of());
+
+        assertThat(ids.words()).containsExactly("nomad node status 1a2b", "1a2b3c4d-...", token);
+        assertThat(ids.nodes())
+                .containsExactly(
+                        new NodesNamed("1a2b", List.of("node-1")), new NodesNamed("1a2b3c4d-...", List.of("node-1")));
     }
 
     @Test

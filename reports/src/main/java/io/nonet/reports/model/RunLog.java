@@ -118,7 +118,10 @@ final class RunLog {
     }
 
     void add(long nanos, Observation seen) {
-        if (seen instanceof CommandStarted || seen instanceof CommandInput || seen instanceof CommandEnded) {
+        if (seen instanceof CommandStarted
+                || seen instanceof Observation.CommandCalled
+                || seen instanceof CommandInput
+                || seen instanceof CommandEnded) {
             return;
         }
         // Before the event, which may be kept because a failure is near.

@@ -1,0 +1,26 @@
+package io.nonet.cli;
+
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.Terminal;
+import io.nonet.cli.export.Calls;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import picocli.CommandLine;
+
+/** Lends the parsers of {@link Main} to the record and its exports. */
+final class CommandParsers {
+    private CommandParsers() {}
+
+    /** Its commands are only parsed, so they have no terminal and no engine. */
+    public static final class Service implements Calls.Parsers {
+        @Override
+        public CommandLine of(String name) {
+            CliContext none = new CliContext(
+                    Terminal.silent(), Clock.systemUTC(), Path.of("").toAbsolutePath(), Map.of(), () -> {
+                        throw new IllegalStateException("Parsing needs no engine");
+                    });
+            return new Main(none, false).parserOf(name);
+        }
+    }
+}

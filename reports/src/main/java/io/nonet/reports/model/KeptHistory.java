@@ -1,0 +1,39 @@
+package io.nonet.reports.model;
+
+import io.nonet.observe.ClusterSystem;
+import io.nonet.observe.Observation.AllocationChanged;
+import io.nonet.observe.Observation.LeaderChanged;
+import io.nonet.observe.Observation.MembersChanged;
+import io.nonet.observe.Observation.NodeRegistered;
+import io.nonet.observe.RunFileReader;
+import io.nonet.observe.TimedObservation;
+import io.nonet.observe.internal.KeptRun;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/** How the leaders, members, clients and allocations of a kept cluster have changed, as far as its record knows. */
+public final class KeptHistory {
+    private static final Set<Class<?>> CHANGES =
+            Set.of(LeaderChanged.class, MembersChanged.class, NodeRegistered.class, AllocationChanged.class);
+
+    private KeptHistory() {}
+
+    /**
+     * In the order of time, from the end of the launch on.
+     *
+     * @throws io.nonet.observe.RunFileException if the run cannot be read
+     */
+    public static List<TimedObservation<?>> read(Path runFile) {
+        KeptRun run = KeptRun.of(runFile);
+        List<TimedObservation<?>> launch =
+                RunFileReader.read(runFile).observations().all();
+        LoggedHistory consul = new LoggedHistory(ClusterSystem.CONSUL);
+        LoggedHistory nomad = new LoggedHistory(ClusterSystem.NOMAD);
+        new NodeFiles(run.folder().resolve(NodeFiles.FOLDER), launch.get(0)).read(List.of(consul::add, nomad::add));
+        return new WorkByHand(run, launch.get(0), launch.get(launch.size() - 1).nanos())
+                .with(List.of(consul, nomad)).stream()
+                        .filter(seen -> CHANGES.contains(seen.observation().getClass()))
+                        .toList();
+    }
+}
