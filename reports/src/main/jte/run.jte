@@ -35,6 +35,18 @@
 @if(!narrative.reason().isEmpty())
 <p class="reason">${narrative.reason()}</p>
 @endif
+@if(!run.outcome().events().isEmpty() || !run.outcome().gaps().isEmpty())
+<h2 class="part">What the cluster did</h2>
+<ul class="story" id="outcome">
+@for(var event : run.outcome().events())
+<li>${event.text()}@if(!event.lines().isEmpty())<pre>${String.join("\n", event.lines())}</pre>@endif</li>
+@endfor
+@for(var gap : run.outcome().gaps())
+<li><em>${gap}</em></li>
+@endfor
+</ul>
+<h2 class="part">What was done to it</h2>
+@endif
 @if(!narrative.story().isEmpty())
 <ul class="story">
 @for(var sentence : narrative.story())

@@ -9,13 +9,16 @@ import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.KeptRun;
+import io.nonet.reports.KnownRuns;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.model.RunReader;
 import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Leads from a kept cluster to its run, and back. A record that is missing or damaged makes no command fail. */
 public final class ClusterRuns {
@@ -28,6 +31,16 @@ public final class ClusterRuns {
                 .map(lease ->
                         new KeptRun(lease.directory().resolve("../../runs").resolve(lease.run())))
                 .filter(run -> Files.isRegularFile(run.runFile()));
+    }
+
+    /** The run file of the last cluster of each name that was launched with this folder of runs, also if the cluster is gone. */
+    public static Map<String, Path> lastByName(Path runs) {
+        Map<String, Path> last = new TreeMap<>();
+        for (Path runFile : new KnownRuns(runs).since("")) {
+            LaunchedTopology.read(KeptRun.of(runFile).folder())
+                    .ifPresent(topology -> last.put(topology.name(), runFile));
+        }
+        return last;
     }
 
     /** Connects to a cluster that has a run, for a command that needs the connection only to be recorded. */

@@ -28,7 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Adds to a run what its cluster remembers: the agents' logs, and Nomad's allocations and clients. It needs no leader. */
+/** Adds to a run what its cluster remembers: the agents' logs, and Nomad's allocations, deployments and clients. It needs no leader. */
 record Gathering(KeptRun run, Cluster cluster) {
     /** For all nodes together. What has not arrived by then is a warning in the report. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -69,9 +69,14 @@ record Gathering(KeptRun run, Cluster cluster) {
             notes.add(Step.warning(
                     "these logs have reached their size limit, and lack older lines: " + String.join(", ", shortened)));
         }
-        if (!nomad.hasAnswered()) {
-            notes.add(Step.warning(
-                    "no Nomad server answered at the end, so later changes of allocations may be missing"));
+        if (!nomad.hasAnswered() && !cluster.topology().nomadServers().isEmpty()) {
+            notes.add(
+                    Step.warning(
+                            "no Nomad server answered at the end, so later changes of allocations and deployments may be missing"));
+        } else if (nomad.lacksEvents()) {
+            notes.add(
+                    Step.warning(
+                            "Nomad's servers no longer had all their events, so changes of clients, and allocations that Nomad has collected, may be missing"));
         }
         List<TimedObservation<?>> changes = nomad.addedTo(run.gathered());
         if (changes.size() >= MOST_CHANGES) {

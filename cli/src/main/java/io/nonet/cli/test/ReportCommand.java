@@ -1,6 +1,7 @@
 package io.nonet.cli.test;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliContext;
@@ -20,6 +21,7 @@ import io.nonet.reports.model.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,6 +43,7 @@ import picocli.CommandLine.ParentCommand;
         footer = {
             "  ./nonet report --open",
             "  ./nonet report 20260301T120000.000Z-LeaderElectionScenario-elects",
+            "  ./nonet report --name other --format md",
             "  ./nonet report --format md >> \"$GITHUB_STEP_SUMMARY\"",
             "  ./nonet report --format sh --output incident.sh",
             "  ./nonet report --format java --output src/test/java/IncidentTest.java",
@@ -48,6 +51,9 @@ import picocli.CommandLine.ParentCommand;
             "  ./nonet report compare RUN latest"
         })
 public final class ReportCommand extends CliCommand {
+    /** In bytes; more than a full record gives. */
+    private static final long LARGEST_EXPORT = 128L << 20;
+
     /** Each {@link ReportFormat}, and the two replays. */
     public enum Format {
         HTML,
@@ -63,7 +69,13 @@ public final class ReportCommand extends CliCommand {
             paramLabel = "RUN",
             arity = "0..1",
             description = "A run's name under runs/, its path, the path of its run.json, or latest. Default: latest.")
-    private String run = KnownRuns.LATEST;
+    private @Nullable String run;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "In place of RUN: the last cluster of this name that nonet up launched from this folder.")
+    private @Nullable String name;
 
     @Option(
             names = "--format",
@@ -78,6 +90,11 @@ public final class ReportCommand extends CliCommand {
                     + " standard output.")
     private @Nullable Path output;
 
+    @Option(
+            names = "--force",
+            description = "With sh or java: overwrite FILE even if it was edited, or is not an export.")
+    private boolean force;
+
     @Option(names = "--open", description = "Open the page in a browser.")
     private boolean open;
 
@@ -86,7 +103,10 @@ public final class ReportCommand extends CliCommand {
         if (open && format != Format.HTML) {
             throw wrong("--open: expected with --format html only");
         }
-        Path found = runFile(context, run);
+        if (name != null && run != null) {
+            throw wrong("expected either RUN or --name, found both");
+        }
+        Path found = name == null ? runFile(context, requireNonNullElse(run, KnownRuns.LATEST)) : runOfCluster(name);
         if (output != null && isSameFile(output, found)) {
             throw wrong("--output: expected another file than the run's own record, found " + output);
         }
@@ -109,21 +129,50 @@ public final class ReportCommand extends CliCommand {
         return ExitCode.OK;
     }
 
+    private Path runOfCluster(String wanted) {
+        Path runs = context.workingDirectory().resolve("runs");
+        Map<String, Path> known = ClusterRuns.lastByName(runs);
+        Path found = known.get(wanted);
+        if (found == null) {
+            throw wrong("--name: no cluster '" + wanted + "' has a record in " + runs + ". "
+                    + (known.isEmpty() ? "" : "These have one: " + String.join(", ", known.keySet()) + ". ")
+                    + "A record is in the folder in which nonet up ran");
+        }
+        return found;
+    }
+
     private void export(Path runFile) {
+        if (output != null && !force && !isReplaceable(output)) {
+            throw wrong("--output: " + output + " was edited or is not an export, so it stays as it is."
+                    + " Choose another file, or add --force to overwrite it");
+        }
         Export export = format == Format.SH
                 ? Export.script(runFile)
                 : Export.test(runFile, output == null ? Path.of("/IncidentTest.java") : output);
         export.notes().forEach(note -> terminal.say("nonet: " + note));
+        String text = ExportChecksum.addTo(export.text(), format == Format.SH ? "#" : "//");
         if (output == null) {
-            terminal.printExactly(export.text().getBytes(UTF_8));
+            terminal.printExactly(text.getBytes(UTF_8));
             return;
         }
         boolean isNew = !Files.exists(output);
-        write(output, export.text());
+        write(output, text);
         if (isNew && format == Format.SH && !output.toFile().setExecutable(true)) {
             terminal.say("nonet: cannot make the script executable; run it with sh");
         }
         terminal.printRaw(output.toAbsolutePath().normalize().toString());
+    }
+
+    /** Nothing is lost in an empty file, or in a device such as {@code /dev/stdout}. */
+    private static boolean isReplaceable(Path file) {
+        try {
+            return !Files.isRegularFile(file)
+                    || Files.size(file) == 0
+                    || (Files.size(file) <= LARGEST_EXPORT
+                            && ExportChecksum.isUnedited(new String(Files.readAllBytes(file), UTF_8)));
+        } catch (IOException e) {
+            throw new WrongFileException("--output: cannot read " + file + ": " + FileErrors.reason(e), e);
+        }
     }
 
     private static boolean isSameFile(Path one, Path other) {
@@ -173,7 +222,7 @@ public final class ReportCommand extends CliCommand {
 
     /** Only a warning: scripts that give these options to a subcommand must keep working. */
     private void warnOfIgnoredOptions(String subcommand) {
-        warn(Stream.of("--format", "--output", "--open")
+        warn(Stream.of("--name", "--format", "--output", "--force", "--open")
                 .filter(this::isGiven)
                 .map(option ->
                         option + " is ignored with " + subcommand + "; see ./nonet report " + subcommand + " --help.")

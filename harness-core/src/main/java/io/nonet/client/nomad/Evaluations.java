@@ -13,6 +13,10 @@ public final class Evaluations {
         this.api = api;
     }
 
+    public List<Evaluation> list() {
+        return api.get("/v1/evaluations").send().listOf(Evaluation.class);
+    }
+
     public Optional<Evaluation> read(String id) {
         return api.get("/v1/evaluation/{evaluation}", id).find(Evaluation.class);
     }

@@ -124,7 +124,12 @@ public final class JunitXml {
         startTest(xml, run.started().name(), run.endNanos());
         if (run.ending().skipped()) {
             xml.writeEmptyElement("skipped");
-            attribute(xml, "message", run.ending().reason());
+            attribute(
+                    xml,
+                    "message",
+                    run.ending().byHand()
+                            ? Narrative.of(run).outcome()
+                            : run.ending().reason());
         } else if (!run.passed()) {
             xml.writeStartElement(failed(run) ? "failure" : "error");
             attribute(xml, "message", Narrative.of(run).outcome());
@@ -150,6 +155,7 @@ public final class JunitXml {
     private static String output(RunReport run) {
         Narrative narrative = Narrative.of(run);
         List<String> lines = new ArrayList<>(run.passed() ? Narrative.problems(run) : List.of());
+        lines.addAll(run.outcome().lines());
         lines.addAll(narrative.story());
         if (!narrative.caveat().isEmpty()) {
             lines.add(narrative.caveat());

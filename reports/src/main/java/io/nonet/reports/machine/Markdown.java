@@ -3,6 +3,7 @@ package io.nonet.reports.machine;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.VisibleText;
+import io.nonet.reports.model.ClusterOutcome;
 import io.nonet.reports.model.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
@@ -82,6 +83,7 @@ public final class Markdown {
         if (!narrative.caveat().isEmpty()) {
             out.append(text(narrative.caveat()) + "\n\n");
         }
+        outcome(run.outcome(), out);
         problems(run, out);
         for (String sentence : narrative.story()) {
             out.append("- " + text(sentence) + "\n");
@@ -123,6 +125,24 @@ public final class Markdown {
                 run.passedChecks().stream()
                         .map(check -> Words.name(check.last()))
                         .toList());
+    }
+
+    /** Ends with the heading for the story. */
+    private static void outcome(ClusterOutcome outcome, StringBuilder out) {
+        if (outcome.events().isEmpty() && outcome.gaps().isEmpty()) {
+            return;
+        }
+        out.append("What the cluster did:\n\n");
+        for (ClusterOutcome.Event event : outcome.events()) {
+            out.append("- " + text(event.text()) + "\n");
+            if (!event.lines().isEmpty()) {
+                out.append(block(String.join("\n", event.lines()), event.lines().size())
+                        .stripTrailing()
+                        .indent(2));
+            }
+        }
+        outcome.gaps().forEach(gap -> out.append("- " + text(gap) + "\n"));
+        out.append("\nWhat was done to it:\n\n");
     }
 
     private static void problems(RunReport run, StringBuilder out) {

@@ -11,6 +11,7 @@ import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.VisibleText;
+import io.nonet.reports.model.ClusterOutcome;
 import io.nonet.reports.model.FaultReport;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport;
@@ -52,9 +53,11 @@ public final class SummaryJson {
 
     static ObjectNode of(RunReport run) {
         RunStarted started = run.started();
-        ObjectNode json = MAPPER.createObjectNode()
-                .put("schema", SCHEMA)
-                .put("runId", started.runId())
+        ObjectNode json = MAPPER.createObjectNode().put("schema", SCHEMA);
+        if (run.outcome().isRecorded()) {
+            add(json.putObject("outcome"), run.outcome());
+        }
+        json.put("runId", started.runId())
                 .put("name", started.name())
                 .put("verdict", run.ending().verdictWord())
                 .put("reason", run.ending().reason())
@@ -112,6 +115,20 @@ public final class SummaryJson {
                     .put("bearsOnVerdict", bearing.stream().anyMatch(noted -> noted.id()
                             .equals(difference.id())));
         }
+    }
+
+    private static void add(ObjectNode json, ClusterOutcome outcome) {
+        ArrayNode events = json.put("summary", outcome.summary()).putArray("events");
+        for (ClusterOutcome.Event event : outcome.events()) {
+            ObjectNode entry = events.addObject()
+                    .put("kind", event.kind().word())
+                    .put("subject", event.subject())
+                    .put("count", event.count())
+                    .put("atSeconds", event.fromNanos() / NANOS);
+            event.toNanos().ifPresent(to -> entry.put("seconds", (to - event.fromNanos()) / NANOS));
+            entry.put("text", event.text()).set("lines", MAPPER.valueToTree(event.lines()));
+        }
+        json.set("gaps", MAPPER.valueToTree(outcome.gaps()));
     }
 
     private static void add(ObjectNode json, TypedCommand command) {

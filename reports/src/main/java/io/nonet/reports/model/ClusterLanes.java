@@ -137,7 +137,7 @@ final class ClusterLanes {
     }
 
     private LaneBuilder lane(ClusterSystem system, String what, Optional<String> seenBy) {
-        String name = (system == ClusterSystem.CONSUL ? "Consul " : "Nomad ") + what + Words.seenBy(seenBy);
+        String name = Words.title(system) + " " + what + Words.seenBy(seenBy);
         return leadersAndMembers.computeIfAbsent(name, LaneBuilder::new);
     }
 

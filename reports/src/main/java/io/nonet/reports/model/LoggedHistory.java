@@ -8,7 +8,6 @@ import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observation.MembersChanged;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
-import io.nonet.observe.Observation.Step;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.LoggedEvent;
 import java.util.ArrayList;
@@ -37,6 +36,14 @@ final class LoggedHistory {
     /** A leader that lives logs that it misses a follower, at most this long before that follower misses it. */
     private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    /** How long the servers may need to react to a fault, or to its end. */
+    private static final long REACTION_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The texts of lines that stand for a pause and its end, which an agent cannot log. */
+    private static final String PAUSED = "paused";
+
+    private static final String RESUMED = "resumed";
+
     private record Line(long nanos, String node, LoggedEvent event, String text) {}
 
     private final ClusterSystem system;
@@ -54,6 +61,7 @@ final class LoggedHistory {
     private final Map<String, Map<String, String>> views = new HashMap<>();
     private final Map<String, Long> terms = new HashMap<>();
     private Optional<String> leader = Optional.empty();
+    private Optional<String> pausedLeader = Optional.empty();
     private Map<String, String> members = Map.of();
 
     LoggedHistory(ClusterSystem system) {
@@ -76,14 +84,42 @@ final class LoggedHistory {
         LoggedEvent.of(text).ifPresent(event -> lines.add(new Line(nanos, node, event, text)));
     }
 
+    /**
+     * The time of the first line that shows the effect of a fault while it was being injected: its agent stops or steps down, or, shortly
+     * before the end, a server loses its leader. Without such a line it is {@code toNanos}.
+     */
+    long firstEffect(Fault fault, long fromNanos, long toNanos) {
+        long first = toNanos;
+        if (fault.affected().filter(affected -> hits(affected, system)).isEmpty()) {
+            return first;
+        }
+        Optional<String> node = fault.affected().flatMap(Fault.Affected::node);
+        for (Line line : lines) {
+            boolean isOwn = node.equals(Optional.of(line.node()));
+            boolean isRecent = toNanos - line.nanos() <= REACTION_NANOS;
+            boolean isEffect =
+                    switch (line.event()) {
+                        case STOPPED -> isOwn;
+                        case FOLLOWS -> isOwn || isRecent;
+                        case MISSES_LEADER -> isRecent;
+                        default -> false;
+                    };
+            if (isEffect && line.nanos() > fromNanos) {
+                first = Math.min(first, line.nanos());
+            }
+        }
+        return first;
+    }
+
+    /** Whether a fault is one of this system's agent or traffic, or of all on its nodes. */
+    static boolean hits(Fault.Affected affected, ClusterSystem system) {
+        return affected.service().map(Words.of(system)::equals).orElse(true)
+                && affected.system().map(system::equals).orElse(true);
+    }
+
     /** Passes on the leader and the members at {@code fromNanos}, and each later change with its time. Call it once. */
     void replay(List<TimedObservation<Fault>> faults, long fromNanos, BiConsumer<Long, Observation> changes) {
         if (!raft.isEmpty() && lines.stream().noneMatch(line -> line.event() == LoggedEvent.ELECTED)) {
-            changes.accept(
-                    fromNanos,
-                    Step.warning(
-                            "the logs of " + Words.of(system)
-                                    + " have no election, so its leaders and members after the launch are unknown; they need the log level INFO"));
             return;
         }
         faults.forEach(this::add);
@@ -101,10 +137,8 @@ final class LoggedHistory {
 
     private void add(TimedObservation<Fault> seen) {
         Fault fault = seen.observation();
-        Optional<String> node = fault.affected()
-                .filter(affected ->
-                        affected.service().map(Words.of(system)::equals).orElse(true))
-                .flatMap(Fault.Affected::node);
+        Optional<String> node =
+                fault.affected().filter(affected -> hits(affected, system)).flatMap(Fault.Affected::node);
         if (node.isEmpty()) {
             return;
         }
@@ -113,7 +147,18 @@ final class LoggedHistory {
         if (fault.stage() == FaultStage.INJECTED && DEADLY_FAULTS.contains(fault.kind())) {
             // An agent that is killed cannot log that it no longer leads.
             lines.add(new Line(seen.nanos(), node.get(), LoggedEvent.FOLLOWS, ""));
+        } else if (fault.kind().equals("pause") && fault.stage() == FaultStage.INJECTED) {
+            lines.add(new Line(seen.nanos(), node.get(), LoggedEvent.FOLLOWS, PAUSED));
+        } else if (fault.kind().equals("pause")
+                && fault.stage() == FaultStage.HEALED
+                && !stepsDown(node.get(), seen.nanos())) {
+            lines.add(new Line(seen.nanos(), node.get(), LoggedEvent.ELECTED, RESUMED));
         }
+    }
+
+    private boolean stepsDown(String node, long nanos) {
+        return raft.getOrDefault(node, new TreeMap<>()).subMap(nanos, nanos + REACTION_NANOS).values().stream()
+                .anyMatch(text -> LoggedEvent.of(text).equals(Optional.of(LoggedEvent.FOLLOWS)));
     }
 
     private List<Observation> apply(Line line) {
@@ -136,8 +181,18 @@ final class LoggedHistory {
             }
             case CANDIDATE ->
                 TERM.matcher(line.text()).results().forEach(term -> terms.put(node, Long.valueOf(term.group(1))));
-            case ELECTED -> leader = Optional.of(node);
-            case FOLLOWS -> leader = leader.filter(name -> !name.equals(node));
+            case ELECTED -> {
+                // A leader that was paused leads on only if no other was elected meanwhile.
+                if (!line.text().equals(RESUMED) || pausedLeader.equals(Optional.of(node))) {
+                    leader = Optional.of(node);
+                    pausedLeader = Optional.empty();
+                }
+            }
+            case FOLLOWS -> {
+                boolean isPaused = line.text().equals(PAUSED) && leader.equals(Optional.of(node));
+                pausedLeader = isPaused ? leader : pausedLeader.filter(name -> !name.equals(node));
+                leader = leader.filter(name -> !name.equals(node));
+            }
             case MISSES_LEADER -> leader = leader.filter(name -> stillLeads(name, line.nanos()));
             case MEMBER ->
                 MEMBER.matcher(line.text()).results().forEach(member -> update(view, member.group(2), member.group(1)));

@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.JobTried;
@@ -54,6 +55,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     private static final Pattern END_OF_SENTENCE = Pattern.compile("[.:!?…]$");
     private static final int MAX_STEPS = 10;
     private static final int MAX_FAULTS = 3;
+    private static final int MAX_FAULTS_BY_HAND = 20;
     private static final int MAX_WARNINGS = 2;
     private static final int MAX_STEP_LENGTH = 100;
     private static final int MAX_LENGTH = 300;
@@ -159,7 +161,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                     + sentence(run.ending().reason());
         }
         if (run.ending().byHand()) {
-            return sentence(run.ending().reason());
+            return run.outcome().summary() + " " + sentence(run.ending().reason());
         }
         return switch (verdict.get()) {
             case PASSED -> whyPassed(run);
@@ -212,9 +214,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     }
 
     private static String commands(List<TypedCommand> commands) {
-        long failed = commands.stream().filter(TypedCommand::failed).count();
-        return Words.amount(commands.size(), "commands") + " after the launch"
-                + (failed > 0 ? ", of which " + failed + " failed." : ".");
+        return Words.amount(commands.size(), "commands") + " after the launch.";
     }
 
     private static void steps(RunReport run, List<String> story) {
@@ -234,11 +234,37 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     }
 
     private static void faults(RunReport run, List<String> story) {
-        run.faults().stream().limit(MAX_FAULTS).map(FaultReport::sentence).forEach(story::add);
-        int more = run.allFaults() - MAX_FAULTS;
+        int room = run.outcome().isRecorded() ? MAX_FAULTS_BY_HAND : MAX_FAULTS;
+        int more = run.allFaults();
+        for (FaultReport fault : run.faults()) {
+            String leaders = leadersHit(run, fault);
+            // The fault of a leader is the one that explains the most.
+            if (room-- > 0 || !leaders.isEmpty()) {
+                story.add(fault.sentence() + leaders);
+                more--;
+            }
+        }
         if (more > 0) {
             story.add(more == 1 ? "1 more fault was injected." : more + " more faults were injected.");
         }
+    }
+
+    /** Such as {@code  node-0 was the leader of Consul.}, with a space before it; empty if the fault hit no leader of a kept cluster. */
+    private static String leadersHit(RunReport run, FaultReport fault) {
+        List<String> nodes = new ArrayList<>(fault.affected().node().stream().toList());
+        fault.affected()
+                .sides()
+                .ifPresent(
+                        sides -> nodes.addAll(sides.from().size() <= sides.to().size() ? sides.from() : sides.to()));
+        StringBuilder words = new StringBuilder();
+        for (ClusterSystem system : ClusterSystem.values()) {
+            fault.at(FaultStage.INJECTED)
+                    .flatMap(nanos -> run.outcome().leaderBefore(system, nanos))
+                    .filter(leader -> nodes.contains(leader) && LoggedHistory.hits(fault.affected(), system))
+                    .ifPresent(
+                            leader -> words.append(" " + leader + " was the leader of " + Words.title(system) + "."));
+        }
+        return words.toString();
     }
 
     private static void clients(Counts requests, List<String> story) {
@@ -319,7 +345,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .filter(time -> time.is(StepKind.WARNING))
                 .map(time -> sentence(time.name()))
                 .distinct()
-                // The last warnings of a kept cluster say what its record lacks.
+                .filter(warning -> !run.outcome().gaps().contains(warning))
                 .limit(run.ending().byHand() ? Long.MAX_VALUE : MAX_WARNINGS)
                 .forEach(story::add);
         run.differences().stream().map(Words::describe).forEach(story::add);
@@ -367,7 +393,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     /**
      * The first line as a sentence; includes the other lines if they continue it, as in {@code expected: 1} and {@code but was: 2}.
      */
-    private static String sentence(String text) {
+    static String sentence(String text) {
         List<String> lines = text.strip().lines().map(String::strip).toList();
         boolean continues =
                 lines.size() > 1 && (lines.get(0).endsWith(":") || lines.get(1).startsWith("but was"));

@@ -21,6 +21,7 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Observation.TestEnded;
+import io.nonet.observe.Observations;
 import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.RunFileReader;
@@ -86,6 +87,7 @@ public final class RunReader {
     private @Nullable RunFinished finished;
     private boolean isAborted;
     private long lastNanos;
+    private ClusterOutcome outcome = ClusterOutcome.NONE;
 
     private final Map<CheckKey, CheckResult> checks = new LinkedHashMap<>();
     private final List<TimedObservation<Measurement>> measurements = new ArrayList<>();
@@ -316,7 +318,8 @@ public final class RunReader {
                         .toList(),
                 differences,
                 work.commands(),
-                diagnosis());
+                diagnosis(),
+                outcome);
     }
 
     /** A test may run several trials. */
@@ -339,7 +342,9 @@ public final class RunReader {
         LoggedHistory consul = new LoggedHistory(ClusterSystem.CONSUL);
         LoggedHistory nomad = new LoggedHistory(ClusterSystem.NOMAD);
         List<String> names = files.read(List.of(log::addLogLine, consul::add, nomad::add));
-        work.with(List.of(consul, nomad)).forEach(this::add);
+        List<TimedObservation<?>> all = work.with(List.of(consul, nomad));
+        all.forEach(this::add);
+        outcome = OutcomeReader.read(work, new Observations(all));
         return names;
     }
 

@@ -45,6 +45,7 @@ import java.util.TreeMap;
  * @param differences those from a stock install that bear on the verdict; {@code placed} has all
  * @param commands those that have worked on a kept cluster, in the order in which they began
  * @param diagnosis that of its trials; none in the runs of their further clusters, and in those of earlier releases
+ * @param outcome what a kept cluster did
  */
 public record RunReport(
         RunStarted started,
@@ -66,13 +67,60 @@ public record RunReport(
         List<String> attachments,
         List<StockDifference> differences,
         List<TypedCommand> commands,
-        Diagnosis diagnosis) {
+        Diagnosis diagnosis,
+        ClusterOutcome outcome) {
     private static final List<String> VERDICTS = List.of(
             "failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", Ending.RECORDED, "skipped");
 
     /** Runs that did not pass come first. */
     public static final Comparator<RunReport> WORST_FIRST =
             Comparator.comparingInt(run -> VERDICTS.indexOf(run.ending().word()));
+
+    /** Of a run without a kept cluster. */
+    public RunReport(
+            RunStarted started,
+            Optional<Placed> placed,
+            Ending ending,
+            long endNanos,
+            List<LaneGroup> lanes,
+            List<FaultReport> faults,
+            List<CheckResult> checks,
+            List<TimedObservation<Measurement>> measurements,
+            List<StepTime> stepTimes,
+            RequestStats requests,
+            List<JudgedHistory> histories,
+            List<Promised> promises,
+            List<JobTried> tried,
+            List<Failure> failures,
+            List<Entry> entries,
+            LeftOut leftOut,
+            List<String> attachments,
+            List<StockDifference> differences,
+            List<TypedCommand> commands,
+            Diagnosis diagnosis) {
+        this(
+                started,
+                placed,
+                ending,
+                endNanos,
+                lanes,
+                faults,
+                checks,
+                measurements,
+                stepTimes,
+                requests,
+                histories,
+                promises,
+                tried,
+                failures,
+                entries,
+                leftOut,
+                attachments,
+                differences,
+                commands,
+                diagnosis,
+                ClusterOutcome.NONE);
+    }
 
     /** Of a run on whose verdict no difference bears. */
     public RunReport(
@@ -234,7 +282,8 @@ public record RunReport(
                 attachments,
                 differences,
                 commands,
-                diagnosis);
+                diagnosis,
+                outcome);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.nonet.reports.model;
 
 import io.nonet.observe.Bound;
+import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.NodeRegistered;
@@ -45,6 +46,11 @@ public final class Words {
     /** A constant's name in lower case, as in run files. */
     public static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** {@code Consul} or {@code Nomad}. */
+    static String title(ClusterSystem system) {
+        return system == ClusterSystem.CONSUL ? "Consul" : "Nomad";
     }
 
     /** A recorded name in words, such as {@code election time} for {@code election-time}; a sentence stays unchanged. */

@@ -1,8 +1,14 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.ClusterSystem;
+import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.CommandStarted;
 import io.nonet.observe.Observation.Fault;
+import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.Request;
+import io.nonet.observe.Observation.RunStarted;
+import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.KeptRun;
@@ -12,13 +18,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** What happened to a kept cluster after its launch. It comes from many processes, so it is merged by the wall clock. */
 final class WorkByHand {
     private final TimedObservation<?> first;
     private final long launchNanos;
     private final List<TypedCommand> commands = new ArrayList<>();
-    private final List<TimedObservation<?>> observations = new ArrayList<>();
+    private final List<RecordedCommand> recorded;
+    private final Observations gathered;
 
     /**
      * @param first the launch's first observation
@@ -27,19 +35,20 @@ final class WorkByHand {
     WorkByHand(KeptRun run, TimedObservation<?> first, long launchNanos) {
         this.first = first;
         this.launchNanos = launchNanos;
-        for (RecordedCommand command : run.commands()) {
+        this.recorded = run.commands();
+        this.gathered = new Observations(run.gathered());
+        for (RecordedCommand command : recorded) {
             long from = nanos(command.started());
             commands.add(new TypedCommand(
                     from,
                     Math.max(from, nanos(command.ended())),
                     TypedCommand.line(command.words()),
                     command.exitCode()));
-            command.observations().all().forEach(this::add);
         }
-        run.gathered().forEach(this::add);
     }
 
-    private long nanos(Instant time) {
+    /** Since the run began; at least the end of the launch. */
+    long nanos(Instant time) {
         return time.isBefore(first.time())
                 ? launchNanos
                 : Math.max(
@@ -47,7 +56,7 @@ final class WorkByHand {
                         first.nanos() + Duration.between(first.time(), time).toNanos());
     }
 
-    private void add(TimedObservation<?> seen) {
+    private TimedObservation<?> onRunClock(TimedObservation<?> seen) {
         long nanos = nanos(seen.time());
         Observation observation = seen.observation();
         if (observation instanceof Request request) {
@@ -64,30 +73,72 @@ final class WorkByHand {
                     request.error(),
                     request.freshness());
         }
-        observations.add(new TimedObservation<>(seen.time(), nanos, observation));
+        return new TimedObservation<>(seen.time(), nanos, observation);
     }
 
     /** True for the run of a test, which has all in its run file. */
     boolean isEmpty() {
-        return observations.isEmpty();
+        return recorded.isEmpty() && gathered.all().isEmpty();
     }
 
     List<TypedCommand> commands() {
         return List.copyOf(commands);
     }
 
+    List<RecordedCommand> recorded() {
+        return recorded;
+    }
+
+    boolean runs(ClusterSystem system) {
+        return ((RunStarted) first.observation()).versions().containsKey(Words.of(system));
+    }
+
+    /** When the logs and what Nomad remembers were last saved; empty if they never were. */
+    OptionalLong savedNanos() {
+        return gathered.ofType(Phase.class).stream()
+                .mapToLong(phase -> nanos(phase.time()))
+                .max();
+    }
+
+    /** What could not be saved then. */
+    List<String> warningsOfSaving() {
+        return gathered.values(Step.class).stream().map(Step::description).toList();
+    }
+
     /** All observations in the order of time, with those that follow from the agents' logs. */
     List<TimedObservation<?>> with(List<LoggedHistory> histories) {
-        List<TimedObservation<?>> all = new ArrayList<>(observations);
-        List<TimedObservation<Fault>> faults = new Observations(observations).ofType(Fault.class);
+        List<TimedObservation<?>> all = new ArrayList<>();
+        recorded.forEach(command -> add(command, histories, all));
+        gathered.all().forEach(seen -> all.add(onRunClock(seen)));
+        List<TimedObservation<Fault>> faults = new Observations(all).ofType(Fault.class);
         for (LoggedHistory history : histories) {
-            history.replay(
-                    faults,
-                    launchNanos,
-                    (nanos, change) -> all.add(
-                            new TimedObservation<>(first.time().plusNanos(nanos - first.nanos()), nanos, change)));
+            history.replay(faults, launchNanos, (nanos, change) -> all.add(at(nanos, change)));
         }
         all.sort(Comparator.comparingLong(TimedObservation::nanos));
         return all;
+    }
+
+    /** A fault is recorded once it is in place, which can be after its first effect. It is dated back to that. */
+    private void add(RecordedCommand command, List<LoggedHistory> histories, List<TimedObservation<?>> all) {
+        long earliest = launchNanos;
+        for (TimedObservation<?> own : command.observations().all()) {
+            TimedObservation<?> seen = onRunClock(own);
+            if (seen.observation() instanceof Fault fault && fault.stage() == FaultStage.INJECTED) {
+                long began = seen.nanos();
+                for (LoggedHistory history : histories) {
+                    began = Math.min(began, history.firstEffect(fault, earliest, seen.nanos()));
+                }
+                all.add(at(began, fault));
+            } else {
+                all.add(seen);
+                if (seen.observation() instanceof CommandStarted || seen.observation() instanceof Fault) {
+                    earliest = seen.nanos();
+                }
+            }
+        }
+    }
+
+    private TimedObservation<?> at(long nanos, Observation seen) {
+        return new TimedObservation<>(first.time().plusNanos(nanos - first.nanos()), nanos, seen);
     }
 }
