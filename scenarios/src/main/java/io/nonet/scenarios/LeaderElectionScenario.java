@@ -70,10 +70,8 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
         WriteTraffic before = raft.writeForAWhile("before the fault");
         // Made now, as that needs an answer from the agent.
         Map<String, Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
-        try (var injection = inject(
-                "kill the only server's agent",
-                new ProcessFault(server.name(), raft.system().service(), Action.KILL))) {
-            premise("it no longer answers", injection::awaitEffect);
+        try (var injection = raft.injectProved("kill the only server's agent", "it no longer answers", () -> operator()
+                .kill(server.name(), raft.system().agent().label()))) {
             raft.checkNothingAcknowledged(List.of(server), new WriteTraffic(writers, 1, cluster.timeline()));
             step("start it again", injection::heal);
             step("wait until it answers", injection::awaitHealed);

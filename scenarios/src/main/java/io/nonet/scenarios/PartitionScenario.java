@@ -1,7 +1,9 @@
 package io.nonet.scenarios;
 
+import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.Scope;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
@@ -13,7 +15,7 @@ import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -34,26 +36,26 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
     @DisplayName("Consul replaces a leader whose packets are dropped")
     @Needs(consul = true)
     public void consulsLeaderInABlackHole() {
-        isolateLeader(RaftStory.consul(cluster, story), NetworkFault::drop);
+        isolateLeader(RaftStory.consul(cluster, story), new Effect.Drop());
     }
 
     @Test
     @DisplayName("Consul replaces a leader whose connections are refused")
     @Needs(consul = true)
     void consulsLeaderRefused() {
-        isolateLeader(RaftStory.consul(cluster, story), NetworkFault::refuse);
+        isolateLeader(RaftStory.consul(cluster, story), new Effect.Refuse());
     }
 
     @Test
     @DisplayName("Nomad replaces a leader whose packets are dropped")
     public void nomadsLeaderInABlackHole() {
-        isolateLeader(RaftStory.nomad(cluster, story), NetworkFault::drop);
+        isolateLeader(RaftStory.nomad(cluster, story), new Effect.Drop());
     }
 
     @Test
     @DisplayName("Nomad replaces a leader whose connections are refused")
     void nomadsLeaderRefused() {
-        isolateLeader(RaftStory.nomad(cluster, story), NetworkFault::refuse);
+        isolateLeader(RaftStory.nomad(cluster, story), new Effect.Refuse());
     }
 
     @Test
@@ -70,15 +72,16 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
         isolateFollower(RaftStory.nomad(cluster, story));
     }
 
-    private void isolateOnlyServer(RaftStory raft, Function<Partition, NetworkFault> effect) {
+    private void isolateOnlyServer(RaftStory raft, Effect effect) {
         NodeSpec server = raft.leader();
         long term = raft.recordLeader(server);
         WriteTraffic before = raft.writeForAWhile("before the fault");
         // Made now, as that needs an answer from the agent.
         Map<String, WriteTraffic.Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
-        Partition fromHost = Partition.split(List.of(List.of(Link.HOST), List.of(server.name())));
-        try (var cut = inject("cut the only server off from its clients", effect.apply(fromHost))) {
-            premise("the fault took effect", cut::awaitEffect);
+        try (var cut = raft.injectProved(
+                "cut the only server off from its clients",
+                "the fault took effect",
+                () -> operator().network().with(effect).partition(Link.HOST, server.name()))) {
             raft.checkNothingAcknowledged(List.of(server), new WriteTraffic(writers, 1, cluster.timeline()));
             raft.healNetwork(cut);
         }
@@ -87,12 +90,14 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
         awaitReady();
     }
 
-    private void isolateLeader(RaftStory raft, Function<Partition, NetworkFault> effect) {
+    private void isolateLeader(RaftStory raft, Effect effect) {
         if (raft.system().servers().size() == 1) {
             isolateOnlyServer(raft, effect);
             return;
         }
-        raft.checkLeaderIsReplaced("cut the leader off from all other nodes", leader -> effect.apply(isolate(leader)));
+        raft.checkLeaderIsReplaced(
+                "cut the leader off from all other nodes",
+                leader -> NetworkFault.of(isolate(leader), Scope.ALL, effect));
     }
 
     private void isolateFollower(RaftStory raft) {
@@ -101,9 +106,10 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
         List<NodeSpec> servers = raft.system().servers();
         NodeSpec follower = without(leader, servers).get(0);
         List<NodeSpec> majority = without(follower, servers);
-        String description = "cut a follower off from all other nodes";
-        raft.writeDuring(majority, description, NetworkFault.drop(isolate(follower)), (cut, traffic) -> {
-            premise("the fault took effect", cut::awaitEffect);
+        Supplier<Injection> isolation = () ->
+                raft.injectProved("cut a follower off from all other nodes", "the fault took effect", () -> operator()
+                        .isolate(follower.name()));
+        raft.writeDuring(majority, isolation, (cut, traffic) -> {
             raft.checkNothingAcknowledged(List.of(follower));
             raft.awaitWrites("during the fault", traffic, now());
             raft.checkSameLeader(leader, term, majority);

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
+import io.nonet.chaos.Injections;
 import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.MemberStatus;
 import io.nonet.cluster.AgentSystem;
@@ -34,6 +36,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Steps and checks that scenarios share about the servers of Consul or Nomad, which elect a leader by Raft. */
@@ -139,15 +142,40 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     /**
+     * Injects one fault through an operator as a step, and records the operator's proof as a premise. A fault whose election is timed needs
+     * {@link #inject}, since the proof can take longer than the election.
+     */
+    Injection injectProved(String description, String proof, Supplier<Injections> fault) {
+        try {
+            Injection injection = step(description, fault).each().get(0);
+            premise(proof, () -> assertThat(injection.isActive())
+                    .as("the fault is in place")
+                    .isTrue());
+            return injection;
+        } catch (VacuousFaultException e) {
+            premise(proof, () -> {
+                throw e;
+            });
+            throw e;
+        }
+    }
+
+    /**
      * Writes through some servers during a fault, and checks afterwards that all servers have the same data.
      *
      * @param duringFault the checks during the fault; it must stop the writes and heal the fault
      */
     void writeDuring(
             List<NodeSpec> servers, String description, Fault fault, BiConsumer<Injection, WriteTraffic> duringFault) {
+        writeDuring(servers, () -> inject(description, fault), duringFault);
+    }
+
+    /** The same for a fault that is injected in another way. */
+    void writeDuring(
+            List<NodeSpec> servers, Supplier<Injection> fault, BiConsumer<Injection, WriteTraffic> duringFault) {
         try (var traffic = writeThrough(servers, LONG_CALL_TIMEOUT)) {
             awaitWrites("before the fault", traffic, 0);
-            try (var injection = inject(description, fault)) {
+            try (var injection = fault.get()) {
                 duringFault.accept(injection, traffic);
             }
             awaitReady();

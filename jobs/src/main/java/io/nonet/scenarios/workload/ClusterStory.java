@@ -11,6 +11,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.operator.Operator;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,11 @@ public interface ClusterStory {
     Cluster cluster();
 
     Story story();
+
+    /** Does to the cluster what the commands do, such as a drain or an upgrade. */
+    default Operator operator() {
+        return Operator.on(cluster());
+    }
 
     default <T> T step(String description, Supplier<T> action) {
         return story().step(description, action);

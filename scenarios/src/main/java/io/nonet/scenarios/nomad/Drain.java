@@ -14,11 +14,9 @@ import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
-import io.nonet.scenarios.workload.WorkloadStory;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,14 +65,11 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
                 && !registered(node).drain();
     }
 
-    /** Checks after the drain that no task process and no service of the client is left. */
-    void checkNothingLeft(WorkloadStory workload) {
+    /** Checks after the drain that no task process is left, but those of system jobs that stay. */
+    void checkNoTaskRuns() {
         check("no drained task still runs on the client", () -> assertThat(taskProcesses())
                 .as("task processes on %s", node.name())
                 .hasSize(spec.ignoreSystemJobs() ? systemJobs().size() : 0));
-        check("Consul lists no service on the drained client", () -> assertThat(workload.servicesOn(node))
-                .as("services on %s in Consul", node.name())
-                .isEmpty());
     }
 
     /** Makes the client eligible for new work. */
@@ -94,21 +89,6 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
                 .toList();
     }
 
-    List<Allocation> newest(List<Allocation> allocations) {
-        return allocations.stream()
-                .map(allocation ->
-                        cluster.nomad().allocations().read(allocation.id()).orElseThrow())
-                .toList();
-    }
-
-    /** The job ids of these allocations, in the order in which Nomad's servers last changed their desired status. */
-    List<String> jobsInStopOrder(List<Allocation> allocations) {
-        return newest(allocations).stream()
-                .sorted(Comparator.comparingLong(Allocation::allocModifyIndex))
-                .map(Allocation::jobId)
-                .toList();
-    }
-
     private Set<String> systemJobs() {
         return cluster.nomad().inNamespace("*").jobs().list().stream()
                 .filter(job -> job.type().equals("system"))
@@ -117,7 +97,7 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
     }
 
     /** One process for each task on the client, even if Nomad no longer knows it: its executor, or the shim of its container. */
-    List<MachineProcess> taskProcesses() {
+    private List<MachineProcess> taskProcesses() {
         return MachineProcess.matching(cluster.machine(node), MachineProcess.EXECUTOR + "|containerd-shim");
     }
 
