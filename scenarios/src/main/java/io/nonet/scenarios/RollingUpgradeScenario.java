@@ -9,11 +9,14 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.Step;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.Caller;
 import io.nonet.scenarios.internal.UpgradeVersions;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.Agent;
-import io.nonet.topology.UpgradeRules;
+import io.nonet.topology.NodeSpec;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,13 +55,13 @@ public record RollingUpgradeScenario(Cluster cluster, Story story) implements Cl
         Agent agent = system.agent();
         String older = cluster.topology().versionsOf(agent);
         String newer = UpgradeVersions.target(agent);
-        UpgradeRules.warnings(cluster.topology(), cluster.topology().withVersion(agent, newer))
-                .forEach(warning -> cluster.timeline().record(Step.finished(warning, Duration.ZERO)));
         premise("all agents run version " + older + ", not " + newer, () -> {
             assertThat(older).isNotEqualTo(newer);
             requireVersion(older, system);
         });
-        new RollingRestartScenario(cluster, story).rollingRestart(raft, node -> cluster.upgrade(node, agent, newer));
+        RollingRestart.underLoad(raft, rolling -> operator()
+                .reportingTo(new CheckEachAgent(raft, rolling, newer))
+                .upgrade(agent, newer));
         check("all agents run version " + newer, () -> requireVersion(newer, system));
     }
 
@@ -66,5 +69,46 @@ public record RollingUpgradeScenario(Cluster cluster, Story story) implements Cl
         assertThat(system.agents())
                 .allSatisfy(
                         node -> assertThat(system.version(node)).as(node.name()).isEqualTo(version));
+    }
+
+    /** An upgrade reports a step before each agent, and a result once the cluster is ready with it. */
+    private static final class CheckEachAgent implements Operator.Listener, Caller {
+        private final RaftStory raft;
+        private final RollingRestart rolling;
+        private final String version;
+        private Optional<RollingRestart.Before> before = Optional.empty();
+
+        CheckEachAgent(RaftStory raft, RollingRestart rolling, String version) {
+            this.raft = raft;
+            this.rolling = rolling;
+            this.version = version;
+        }
+
+        @Override
+        public void step(String description) {
+            before = Optional.of(rolling.before(raft.leader()));
+            raft.cluster().timeline().record(Step.finished(description, Duration.ZERO));
+        }
+
+        @Override
+        public void result(String line) {
+            rolling.left().stream()
+                    .filter(this::isUpgraded)
+                    .forEach(node -> rolling.checkRestarted(node, before.orElseThrow()));
+        }
+
+        /** {@link UpgradeVersions} has built what is needed, before there was a load to disturb. */
+        @Override
+        public boolean mayBuild() {
+            return false;
+        }
+
+        private boolean isUpgraded(NodeSpec node) {
+            return raft.cluster()
+                    .topology()
+                    .versions(node)
+                    .of(raft.system().agent())
+                    .equals(version);
+        }
     }
 }

@@ -8,7 +8,6 @@ import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.AgentSystem;
-import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
@@ -41,7 +40,7 @@ public record CaRotationScenario(Cluster cluster, Story story) implements Cluste
         try (Drill drill = new Drill(cluster, story)) {
             Access old = cluster.directory().read();
             Set<String> allocations = drill.web.runningIds();
-            CertificateRotation.on(cluster).replaceAuthority(ClusterSecrets.DEFAULT_LIFETIME);
+            operator().rotateCa();
             MutualTls ofOld =
                     MutualTls.client(old.operator(), cluster.directory().read().caCertificatePem());
             drill.reached("no agent accepts a certificate of the old authority", () -> {

@@ -13,6 +13,7 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +51,7 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
             // A restart shows which keys the agent has on its disk.
             cluster.consulSystem().restart(away);
             drill.reached(GOAL, () -> requireMember(away));
-            GossipRotation.on(cluster, cluster.nomadSystem()).run();
+            operator().rotateGossip(Agent.NOMAD);
             // A failure must quote no key.
             check("each system has one key, which is new", () -> assertThat(
                             keys().stream().map(key -> old.contains(key) ? "old" : "new"))
@@ -66,7 +67,7 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
         try (Drill drill = new Drill(cluster, story)) {
             NodeSpec away = clients().get(2);
             Injection killed = takeAway(away);
-            cluster.operations().forced(GossipRotation.on(cluster, cluster.consulSystem())::run);
+            operator().forced().rotateGossip(Agent.CONSUL);
             step("start the agent again", killed::heal);
             drill.missed(
                     GOAL,

@@ -93,7 +93,7 @@ public record SnapshotRebuildScenario(Cluster cluster, Story story) implements C
     }
 
     private void saveAndLoseAll(Path folder) {
-        Snapshots.on(cluster).save(folder);
+        operator().saveSnapshot(folder);
         NodeChanges.on(cluster)
                 .wipe(cluster.topology().nodes().stream()
                         .filter(node -> !node.is(Role.NOMAD_CLIENT))
