@@ -3,6 +3,8 @@ package io.nonet.cli;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static io.nonet.architecture.HouseRules.calls;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -17,6 +19,22 @@ import io.nonet.architecture.HouseRules;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.Terminal;
 import java.io.FileDescriptor;
+import java.util.Map;
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Injection;
+import io.nonet.chaos.Injections;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.ServiceControl;
+import io.nonet.cluster.Operations;
+import io.nonet.cluster.Readiness;
+import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.NodeCopy;
+import io.nonet.cluster.Reconfiguration;
+import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.GossipRotation;
+import io.nonet.cluster.CertificateRotation;
+
 
 @AnalyzeClasses(packages = "io.nonet.cli", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -50,6 +68,35 @@ class ArchitectureTest {
             .doNotBelongToAnyOf(CliContext.class)
             .should()
             .callMethodWhere(calls(System.class, "getenv"));
+
+    /** The methods that change a running cluster, by their types. */
+    private static final Map<Class<?>, String> CHANGES = Map.ofEntries(
+            entry(Chaos.class, "inject.*|isolate|powerOff|kill|cutOff|slowDown|following|reapply|.*[hH]ealAll"),
+            entry(Injection.class, "heal|close|await.*"),
+            entry(Injections.class, "heal|close|await.*"),
+            entry(Cluster.class, "upgrade|drain|endDrains|shell"),
+            entry(Machine.class, "power.*|install.*"),
+            entry(ServiceControl.class, "start|stop|kill.*|pause|resume|revive|restart"),
+            entry(Operations.class, "forced|asOne|restarting|await.*"),
+            entry(Readiness.class, "recover"),
+            entry(NodeChanges.class, ".*"),
+            entry(NodeCopy.class, "upload|download"),
+            entry(Reconfiguration.class, ".*"),
+            entry(Snapshots.class, "on"),
+            entry(GossipRotation.class, ".*"),
+            entry(CertificateRotation.class, ".*"));
+
+    /** The selftest checks these very methods, and an interrupted test gets only its faults healed. */
+    @ArchTest
+    static final ArchRule onlyTheOperatorChangesACluster = noClasses()
+            .that()
+            .resideOutsideOfPackage("..selftest..")
+            .and()
+            .doNotHaveSimpleName("TestInterrupt")
+            .should()
+            .accessTargetWhere(describe("it changes a cluster; add a method to Operator", access -> CHANGES.entrySet().stream()
+                    .anyMatch(type -> access.getTargetOwner().isAssignableTo(type.getKey())
+                            && access.getName().matches(type.getValue()))));
 
     @ArchTest
     static void publicTypesAreUsedByAnotherPackage(JavaClasses classes) {
