@@ -346,7 +346,7 @@ final class JavaSteps {
             check = ".containsPattern(" + JavaSource.literal("^" + ending + "\\b") + ")";
         } else if (step.failure().get().printed()) {
             phrases.add(0, JavaSource.literal(ending + ":"));
-            check = JavaSource.call(".containsSubsequence", phrases);
+            check = JavaSource.call(".containsSubsequence", phrases).replace("\n", "\n        ");
         } else {
             check = ".isEqualTo(" + JavaSource.literal(ending + " and no output") + ")";
         }

@@ -255,6 +255,7 @@ final class Meanings {
             }
             Optional<Lookup> id = findNodeId(step, word, words).or(() -> findAllocationId(step, digits, state));
             if (id.isPresent()) {
+                warnings.accept("The ID " + word + " of step " + step + " is looked up on the new cluster.");
                 meanings.put(word, word.equals(digits) ? new Lookup.Prefix(id.get(), digits.length()) : id.get());
             } else if (LIKE_AN_ID.matcher(word).matches()) {
                 omissions.accept("Not looked up: " + word + " in step " + step

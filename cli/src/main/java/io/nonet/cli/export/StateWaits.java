@@ -18,7 +18,7 @@ final class StateWaits {
     /** A shorter time between two commands is no more than typing. */
     private static final Duration REAL_PAUSE = Duration.ofSeconds(5);
 
-    /** For the launcher and the start of Java, which come before the clock of a command's record. */
+    /** For the launcher, which comes before the clock of a command's record. */
     private static final Duration UNRECORDED_START = Duration.ofSeconds(1);
 
     sealed interface Wait {}
@@ -146,11 +146,11 @@ final class StateWaits {
                 .reduce(from, (first, last) -> last);
     }
 
-    /** When the user gave a command, which is before it has connected. */
+    /** When the user gave a command. On a busy host, Java takes about as long to start as the command then takes to connect. */
     static Instant typed(Step step) {
         return step.recorded()
                 .started()
-                .minusNanos(step.recorded().observations().all().get(0).nanos())
+                .minusNanos(2 * step.recorded().observations().all().get(0).nanos())
                 .minus(UNRECORDED_START);
     }
 
