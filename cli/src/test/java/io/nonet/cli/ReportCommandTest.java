@@ -23,9 +23,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReportCommandTest {
     private static final Instant BEGUN = Instant.parse("2030-01-01T00:00:00Z");
@@ -66,6 +69,55 @@ class ReportCommandTest {
         assertThat(terminal.printed()).startsWith("{").endsWith("}\n");
         assertThat(terminal.said()).isEmpty();
         assertThat(folder.resolve("runs/two/summary.json")).doesNotExist();
+    }
+
+    @Test
+    void findsTheLastRunOfAClusterByItsName() throws IOException {
+        kept("a", "first");
+        kept("b", "first");
+        kept("c", "second");
+
+        assertThat(nonet("report", "--name", "first")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.printed()).endsWith("runs/b/report.html\n");
+        assertThat(nonet("report", "--name", "third")).isEqualTo(ExitCode.USAGE);
+        assertThat(terminal.said()).contains("no cluster 'third'", "first, second");
+        assertThat(nonet("report", "a", "--name", "first")).isEqualTo(ExitCode.USAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sh", "java"})
+    void overwritesOnlyAnExportThatIsUnedited(String format) throws IOException {
+        kept("a", "first");
+        Path file = folder.resolve("IncidentTest." + format);
+        String export = "report a --format " + format + " --output " + file;
+        assertThat(nonet(export.split(" "))).isEqualTo(ExitCode.OK);
+        String exported = Files.readString(file);
+
+        Files.writeString(file, exported.replace("\n", "\r\n"));
+        assertThat(nonet(export.split(" "))).isEqualTo(ExitCode.OK);
+        assertThat(file).hasContent(exported);
+
+        for (String mine : List.of(" " + exported, exported + "mine\n", "another file")) {
+            Files.writeString(file, mine);
+            assertThat(nonet(export.split(" "))).isEqualTo(ExitCode.USAGE);
+            assertThat(file).hasContent(mine);
+        }
+        assertThat(terminal.said()).contains("--force");
+        assertThat(nonet((export + " --force").split(" "))).isEqualTo(ExitCode.OK);
+        assertThat(file).hasContent(exported);
+    }
+
+    /** A copy of a released record, as that of a cluster of this name. */
+    private void kept(String id, String cluster) throws IOException {
+        Path record = ReleasedLines.FOLDER.resolve("seventh/record");
+        Path run = folder.resolve("runs").resolve(id);
+        try (Stream<Path> files = Files.walk(record)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, run.resolve(record.relativize(file)));
+            }
+        }
+        Path topology = run.resolve("topology.json");
+        Files.writeString(topology, Files.readString(topology).replace("\"seventh\"", "\"" + cluster + "\""));
     }
 
     @Test
