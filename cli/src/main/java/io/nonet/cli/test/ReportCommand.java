@@ -110,11 +110,11 @@ public final class ReportCommand extends CliCommand {
         if (output != null && isSameFile(output, found)) {
             throw wrong("--output: expected another file than the run's own record, found " + output);
         }
+        ClusterRuns.gather(context, found);
         if (format == Format.SH || format == Format.JAVA) {
             export(found);
             return ExitCode.OK;
         }
-        ClusterRuns.gather(context, found);
         ReportFormat report = ReportFormat.valueOf(format.name());
         RunReport read = read(found, "The run", terminal);
         if (format != Format.HTML && output == null) {
