@@ -13,7 +13,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import java.util.List;
 
-@AnalyzeClasses(packages = {"io.nonet.chaos", "io.nonet.operator"}, importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = {"io.nonet.chaos", "io.nonet.operator"},
+        importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
     static final ArchTests house = ArchTests.in(HouseRules.class);

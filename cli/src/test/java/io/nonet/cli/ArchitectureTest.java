@@ -1,9 +1,9 @@
 package io.nonet.cli;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static io.nonet.architecture.HouseRules.calls;
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,25 +16,24 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.Terminal;
-import java.io.FileDescriptor;
-import java.util.Map;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.Terminal;
+import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.GossipRotation;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.ServiceControl;
-import io.nonet.cluster.Operations;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.NodeCopy;
+import io.nonet.cluster.Operations;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Reconfiguration;
+import io.nonet.cluster.ServiceControl;
 import io.nonet.cluster.Snapshots;
-import io.nonet.cluster.GossipRotation;
-import io.nonet.cluster.CertificateRotation;
-
+import java.io.FileDescriptor;
+import java.util.Map;
 
 @AnalyzeClasses(packages = "io.nonet.cli", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -94,9 +93,10 @@ class ArchitectureTest {
             .and()
             .doNotHaveSimpleName("TestInterrupt")
             .should()
-            .accessTargetWhere(describe("it changes a cluster; add a method to Operator", access -> CHANGES.entrySet().stream()
-                    .anyMatch(type -> access.getTargetOwner().isAssignableTo(type.getKey())
-                            && access.getName().matches(type.getValue()))));
+            .accessTargetWhere(
+                    describe("it changes a cluster; add a method to Operator", access -> CHANGES.entrySet().stream()
+                            .anyMatch(type -> access.getTargetOwner().isAssignableTo(type.getKey())
+                                    && access.getName().matches(type.getValue()))));
 
     @ArchTest
     static void publicTypesAreUsedByAnotherPackage(JavaClasses classes) {

@@ -59,7 +59,7 @@ class ArchitectureTest {
             .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                             "io.nonet.cluster..",
                             "io.nonet.chaos..",
-"io.nonet.operator..",
+                            "io.nonet.operator..",
                             "..internal.jobs",
                             "..internal.observe",
                             "..internal.traffic",

@@ -242,7 +242,7 @@ final class JavaSteps {
                     + String.join(";\n", calls) + ";");
         } else {
             if (symptom.equals(Optional.of(step))) {
-                add("// The symptom. Assert here what should happen instead.");
+                add("// TODO: replace this symptom with what should happen instead.");
             }
             checked(calls, step).forEach(this::add);
         }
@@ -257,7 +257,7 @@ final class JavaSteps {
         Step step = event.step();
         if (isInBackground(step)) {
             if (symptom.equals(Optional.of(step))) {
-                add("// The symptom is in this step. Assert there what should happen instead.");
+                add("// TODO: replace the symptom in this step with what should happen instead.");
             }
             add(results.get(step.number()) + ".join();");
         } else if (step.injected().stream().anyMatch(activeFaults::contains)) {
@@ -303,7 +303,7 @@ final class JavaSteps {
     private void markPlace() {
         if (!isMarked) {
             isMarked = true;
-            add("// TODO: assert here what must hold.");
+            add("// TODO: replace this line with an assertion of what must hold.");
         }
     }
 

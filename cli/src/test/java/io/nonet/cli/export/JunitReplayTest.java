@@ -133,7 +133,7 @@ class JunitReplayTest {
                         "String leader = operator.awaitLeader(Agent.CONSUL);",
                         "Injections fault = operator.isolate(leader);",
                         "String leader2 = operator.awaitLeader(Agent.CONSUL);",
-                        "// The symptom",
+                        "// TODO: replace this symptom",
                         "operator.exec(leader, ",
                         "\"exited with code 1:\", \"Error: 500\", \"No cluster leader\"",
                         "operator.exec(leader2, ",
