@@ -1,6 +1,8 @@
 package io.nonet.cluster;
 
+import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
+import io.nonet.client.nomad.Job;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.observe.Observation;
@@ -42,7 +44,7 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
             });
             cluster.timeline()
                     .record(new Observation.NodeState(client.name(), Optional.empty(), Observation.State.DRAINED));
-            procedure.lastProblem(limit, this::whatIsLeft, () -> false).ifPresent(problem -> {
+            procedure.lastProblem(limit, () -> whatIsLeft(how), () -> false).ifPresent(problem -> {
                 throw new NotReadyException(cluster.name(), limit, List.of(problem));
             });
         });
@@ -69,16 +71,22 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
         return List.copyOf(ended);
     }
 
-    private Optional<String> whatIsLeft() {
+    private Optional<String> whatIsLeft(DrainSpec how) {
         NodeStub node = registration();
         List<String> left = nodes().allocations(node.id()).stream()
                 .filter(allocation -> !allocation.isEnded())
+                .filter(allocation -> !how.ignoreSystemJobs() || !isOfSystemJob(allocation))
                 .map(allocation -> allocation.name() + " (" + allocation.clientStatus() + ", desired "
                         + allocation.desiredStatus() + ")")
                 .toList();
         return node.drain() || !left.isEmpty()
                 ? Optional.of(client.name() + " is still being drained, and has the allocations " + left)
                 : Optional.empty();
+    }
+
+    private static boolean isOfSystemJob(Allocation allocation) {
+        Job job = allocation.job();
+        return job != null && job.type().equals("system");
     }
 
     private NodeStub registration() {

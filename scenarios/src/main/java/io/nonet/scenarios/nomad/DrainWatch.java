@@ -85,11 +85,6 @@ final class DrainWatch implements ClusterStory {
         }));
     }
 
-    /** Begins the drains without an operator, whose drain waits even for the system jobs that it keeps. */
-    void begin() {
-        drains.forEach(Drain::begin);
-    }
-
     /** Runs a drain under traffic, and checks what must hold for each drain of a service that is made for it. */
     void checkMovesOneByOne(WorkloadStory workload, RunningJob web, Runnable drain) {
         for (Drain each : drains) {

@@ -80,7 +80,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
                     workload.run("everywhere", this::onClients, clients().size());
             DrainSpec how = DrainSpec.within(LATE_DEADLINE).keepingSystemJobs();
             DrainWatch watch = watch(how, 2);
-            watch.checkMovesOneByOne(workload, web, watch::begin);
+            watch.checkMovesOneByOne(workload, web, () -> operator().drain(how, name(0), name(1)));
             checkRunsOn("the whole service runs on the remaining client", web, name(2));
             checkRunsOn("the system job stays on all clients, as requested", everywhere, name(0), name(1), name(2));
             watch.end();
