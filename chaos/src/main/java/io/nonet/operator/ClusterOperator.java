@@ -124,6 +124,11 @@ record ClusterOperator(Session session) implements Operator {
     }
 
     @Override
+    public void reapplyFaults() {
+        session.chaos().reapply();
+    }
+
+    @Override
     public void hold(Duration time) {
         new Faults(session).hold(time);
     }

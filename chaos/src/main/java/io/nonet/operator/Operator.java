@@ -176,6 +176,9 @@ public interface Operator {
     /** Injects any faults together. */
     Injections inject(Fault... faults);
 
+    /** Puts the active faults of links back in place where they no longer are, as {@code nonet faults --reapply} does. */
+    void reapplyFaults();
+
     /** Lets this time pass, as for a fault that must last, and notes each new leader. It ends at an interrupt. */
     void hold(Duration time);
 

@@ -85,13 +85,11 @@ class ArchitectureTest {
             entry(GossipRotation.class, ".*"),
             entry(CertificateRotation.class, ".*"));
 
-    /** The selftest checks these very methods, and an interrupted test gets only its faults healed. */
+    /** The selftest checks these very methods, and the commands that run tests clean up between and after them. */
     @ArchTest
     static final ArchRule onlyTheOperatorChangesACluster = noClasses()
             .that()
-            .resideOutsideOfPackage("..selftest..")
-            .and()
-            .doNotHaveSimpleName("TestInterrupt")
+            .resideOutsideOfPackages("..cli.selftest..", "..cli.test..")
             .should()
             .accessTargetWhere(
                     describe("it changes a cluster; add a method to Operator", access -> CHANGES.entrySet().stream()

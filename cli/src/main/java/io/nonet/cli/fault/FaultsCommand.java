@@ -11,6 +11,8 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.cluster.Cluster;
+import io.nonet.operator.Operator;
 import io.nonet.operator.internal.FaultsInPlace;
 import java.time.Duration;
 import java.util.List;
@@ -41,9 +43,10 @@ public final class FaultsCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        Chaos chaos = Chaos.on(context.attach(name()));
+        Cluster cluster = context.attach(name());
+        Chaos chaos = Chaos.on(cluster);
         if (reapply) {
-            chaos.reapply();
+            Operator.on(cluster).reapplyFaults();
         }
         List<ActiveFault> faults = chaos.active();
         List<String> adrift = chaos.adrift();
