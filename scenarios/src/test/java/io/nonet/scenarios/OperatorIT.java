@@ -25,7 +25,7 @@ class OperatorIT {
     @Test
     void healingEndsOnlyTheOperatorsDrains(Cluster cluster) {
         Operator operator = Operator.on(cluster);
-        RunningJob job = RunningJob.run(cluster, new ShellJob("moved", "raw_exec", "", "", SLEEP).file());
+        RunningJob job = RunningJob.deploy(cluster, new ShellJob("moved", "raw_exec", "", "", SLEEP).file());
         String first = job.running().get(0).nodeName();
 
         operator.drain(first);
