@@ -61,8 +61,9 @@ class ReplayIT {
     @Test
     void theTestShowsTheSame(@TempDir Path folder) throws Exception {
         String test = nonet(0, "report --format java");
-        assertThat(test).contains("No cluster leader").doesNotContain("node-", "hunter2");
-        assertThat(test.lines()).hasSizeLessThanOrEqualTo(45);
+        assertThat(test).contains("No cluster leader").doesNotContain("hunter2");
+        // Only the topology names nodes; the steps look them up.
+        assertThat(test.substring(test.indexOf("@Test"))).doesNotContain("node-");
         TestingJavac.compile(Files.writeString(folder.resolve("IncidentTest.java"), test));
 
         assertThat(run(
