@@ -124,7 +124,7 @@ record DropletLife(TestingCommands nonet, String name) {
         assertThat(down.text()).contains("the machine is down, no answer");
         assertThat(nonet.run(SHORT, "status --name " + name))
                 .matches(ended -> ended.exit() == ExitCode.FAILED)
-                .matches(ended -> ended.text().contains("The machine of " + node + " is down or gone."));
+                .matches(ended -> ended.text().contains("The machine of " + node + " is down or gone"));
     }
 
     void isBrokenAndMended() {
