@@ -13,6 +13,7 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,8 +59,10 @@ public record CertificateExpiryScenario(Cluster cluster, Story story) implements
 
     /** Returns a job that was submitted afterwards. */
     private RunningJob expireAndRenew(Drill drill, CertificateRotation.Nomad how) {
-        step("give " + node().name() + " a certificate for " + LIFETIME.toSeconds() + " s", () -> operator()
-                .rotateCertificates(LIFETIME, CertificateRotation.Nomad.RESTART, node().name()));
+        CertificateRotation rotation = CertificateRotation.on(cluster);
+        step(
+                "give " + node().name() + " a certificate for " + LIFETIME.toSeconds() + " s",
+                () -> rotation.renew(List.of(node()), Optional.of(LIFETIME), CertificateRotation.Nomad.RESTART));
         premise(
                 "its certificate has expired",
                 await("a refusal", LIFETIME.plus(SOON)).pollInterval(Duration.ofSeconds(1)),
@@ -67,7 +70,7 @@ public record CertificateExpiryScenario(Cluster cluster, Story story) implements
                                 .exec(SOON, List.of("consul", "members"))
                                 .stderr())
                         .contains("certificate has expired"));
-        operator().rotateCertificates(how, node().name());
+        rotation.renew(List.of(node()), Optional.empty(), how);
         // Nomad may keep its connection to Consul for days. This ends it.
         cluster.consulSystem().restart(node());
         return drill.runOn(node());
