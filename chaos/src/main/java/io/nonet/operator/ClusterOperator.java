@@ -44,6 +44,11 @@ record ClusterOperator(Session session) implements Operator {
     }
 
     @Override
+    public Operator withoutWaiting() {
+        return new ClusterOperator(session.withoutWaiting());
+    }
+
+    @Override
     public Injections kill(String... words) {
         return inject(words, AgentFaults::kill);
     }

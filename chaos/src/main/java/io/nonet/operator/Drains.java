@@ -8,6 +8,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** Drains clients, and gives them work again. */
 record Drains(Session session) {
@@ -22,8 +23,9 @@ record Drains(Session session) {
                     "Nomad clients, which are " + Words.names(cluster.topology().nomadClients()),
                     Words.names(others));
         }
-        session.withSteps(() -> Parallel.forEach(clients, client -> cluster.drain(client, how)));
-        session.listener().result("Drained " + Words.names(clients) + ".");
+        BiConsumer<NodeSpec, DrainSpec> drain = session.waits() ? cluster::drain : cluster::beginDrain;
+        session.withSteps(() -> Parallel.forEach(clients, client -> drain.accept(client, how)));
+        session.listener().result((session.waits() ? "Drained " : "Draining ") + Words.names(clients) + ".");
     }
 
     /** Ends those that Nonet has begun, and no drain of the user's. */

@@ -40,7 +40,9 @@ record Faults(Session session) {
             return injectFor(session.faultTime().get(), faults);
         }
         Injections injected = putInPlace(faults);
-        confirm(injected);
+        if (session.waits()) {
+            confirm(injected);
+        }
         return injected;
     }
 

@@ -77,6 +77,13 @@ public interface Operator {
     Operator lasting(Duration time);
 
     /**
+     * A copy that returns as soon as it has acted, for a test that measures how the cluster copes. A fault is in place, and {@link
+     * Injections#awaitEffect} proves it. A drain has begun. After a change of nodes, a restore or a rotation, the cluster may lack leaders,
+     * and gets no help. The refusals stay, and so do the waits within an upgrade or a configuration, which go from agent to agent.
+     */
+    Operator withoutWaiting();
+
+    /**
      * Kills agents at the same time, and keeps them down: {@code kill("followers:consul")}.
      *
      * @param words nodes, and then perhaps a service: {@code consul}, {@code nomad}, {@code vault}, {@code dockerd}, or {@code machine} to

@@ -27,6 +27,9 @@ record Recovery(Session session) {
      * so, and waits only for the servers that work. After a forced one a leader may be lost for good, which needs no such long wait.
      */
     void awaitAsReadyAsPossible() {
+        if (!session.waits()) {
+            return;
+        }
         Cluster cluster = session.cluster();
         List<NodeSpec> off = cluster.topology().nodes().stream()
                 .filter(node -> cluster.findMachine(node).filter(Machine::isUp).isEmpty())

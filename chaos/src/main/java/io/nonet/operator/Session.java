@@ -21,23 +21,33 @@ import java.util.function.Supplier;
  * What all calls of one {@link Operator} share.
  *
  * @param faultTime after which a call heals its faults
+ * @param waits for the proof of a fault, the end of a drain, and the cluster after a change
  */
 record Session(
-        Cluster cluster, Chaos chaos, Operator.Listener listener, boolean isForced, Optional<Duration> faultTime) {
+        Cluster cluster,
+        Chaos chaos,
+        Operator.Listener listener,
+        boolean isForced,
+        Optional<Duration> faultTime,
+        boolean waits) {
     static Session of(Cluster cluster) {
-        return new Session(cluster, Chaos.on(cluster), line -> {}, false, Optional.empty());
+        return new Session(cluster, Chaos.on(cluster), line -> {}, false, Optional.empty(), true);
     }
 
     Session reportingTo(Operator.Listener other) {
-        return new Session(cluster, chaos, other, isForced, faultTime);
+        return new Session(cluster, chaos, other, isForced, faultTime, waits);
     }
 
     Session forced() {
-        return new Session(cluster, chaos, listener, true, faultTime);
+        return new Session(cluster, chaos, listener, true, faultTime, waits);
     }
 
     Session lasting(Duration time) {
-        return new Session(cluster, chaos, listener, isForced, Optional.of(time));
+        return new Session(cluster, chaos, listener, isForced, Optional.of(time), waits);
+    }
+
+    Session withoutWaiting() {
+        return new Session(cluster, chaos, listener, isForced, faultTime, false);
     }
 
     Caller caller() {
@@ -82,7 +92,9 @@ record Session(
         AtomicReference<T> result = new AtomicReference<>();
         withSteps(() -> {
             perhapsForced(() -> result.set(change.get()));
-            cluster.operations().awaitLeaders();
+            if (waits) {
+                cluster.operations().awaitLeaders();
+            }
         });
         return requireNonNull(result.get());
     }

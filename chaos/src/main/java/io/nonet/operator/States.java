@@ -31,6 +31,9 @@ record States(Cluster cluster) {
     /** A silent server must not keep the others from being asked. */
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
+    private static final List<String> DOWN_CLIENT = List.of("down", "disconnected");
+    private static final List<String> LOST_MEMBER = List.of("FAILED", "LEFT");
+
     String awaitLeader(Agent agent) {
         return await(
                 agent.title() + " has a leader",
@@ -71,7 +74,7 @@ record States(Cluster cluster) {
                                 .map(Enum::name)
                                 .findFirst()
                                 .orElse("gone"),
-                status -> status.matches("down|disconnected|FAILED|LEFT|gone"));
+                status -> status.equals("gone") || (agent == Agent.NOMAD ? DOWN_CLIENT : LOST_MEMBER).contains(status));
     }
 
     List<Allocation> awaitAllocations(String job, String status, int count) {

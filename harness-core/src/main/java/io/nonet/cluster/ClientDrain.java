@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Drains a Nomad client, and waits for the end. */
 record ClientDrain(Cluster cluster, NodeSpec client) {
@@ -31,6 +32,18 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
     }
 
     private void run(DrainSpec how, Duration limit) {
+        begin(how, procedure -> procedure
+                .lastProblem(limit, () -> whatIsLeft(how), () -> false)
+                .ifPresent(problem -> {
+                    throw new NotReadyException(cluster.name(), limit, List.of(problem));
+                }));
+    }
+
+    void begin(DrainSpec how) {
+        begin(how, procedure -> {});
+    }
+
+    private void begin(DrainSpec how, Consumer<Procedure> then) {
         if (!client.is(Role.NOMAD_CLIENT)) {
             throw new IllegalArgumentException("Cannot drain " + client.name() + "; the Nomad clients are "
                     + String.join(", ", Readiness.names(cluster.topology().nomadClients())));
@@ -44,9 +57,7 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
             });
             cluster.timeline()
                     .record(new Observation.NodeState(client.name(), Optional.empty(), Observation.State.DRAINED));
-            procedure.lastProblem(limit, () -> whatIsLeft(how), () -> false).ifPresent(problem -> {
-                throw new NotReadyException(cluster.name(), limit, List.of(problem));
-            });
+            then.accept(procedure);
         });
     }
 

@@ -453,6 +453,11 @@ public final class Cluster implements AutoCloseable {
         new ClientDrain(this, client).run(how);
     }
 
+    /** The same without the wait for its end. */
+    public void beginDrain(NodeSpec client, DrainSpec how) {
+        new ClientDrain(this, client).begin(how);
+    }
+
     /** Makes the clients eligible that {@link #drain} has drained, in any process, and returns them. Other drains stay. */
     public List<NodeSpec> endDrains() {
         return ClientDrain.endAll(this);

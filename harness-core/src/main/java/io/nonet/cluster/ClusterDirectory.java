@@ -298,7 +298,8 @@ public record ClusterDirectory(Path path) {
         return path.resolve("drained");
     }
 
-    List<String> readDrained() {
+    /** The clients that Nonet has drained, and not yet made eligible. */
+    public List<String> readDrained() {
         return readIfPresent(drained()).orElse("").lines().toList();
     }
 

@@ -118,8 +118,9 @@ record NomadControl(Cluster cluster) implements AgentControl {
                 topology.nomadClients(),
                 client -> cluster.nomad(client).stale().status().leader());
         List<NodeStub> registered = cluster.nomad().nodes().list();
+        List<String> drained = cluster.directory().readDrained();
         return topology.nomadClients().stream()
-                .flatMap(client -> registrationProblems(topology, client, registered).stream())
+                .flatMap(client -> registrationProblems(topology, client, registered, drained).stream())
                 .toList();
     }
 
@@ -128,8 +129,13 @@ record NomadControl(Cluster cluster) implements AgentControl {
         return problem.contains(": expected ready and eligible, found ready and ");
     }
 
-    /** What is wrong with a client's registration in Nomad, and what to do. Registrations that are down beside another are normal. */
-    static List<String> registrationProblems(Topology topology, NodeSpec client, List<NodeStub> registered) {
+    /**
+     * What is wrong with a client's registration in Nomad, and what to do. Registrations that are down beside another are normal.
+     *
+     * @param drained the clients that Nonet has drained
+     */
+    static List<String> registrationProblems(
+            Topology topology, NodeSpec client, List<NodeStub> registered, List<String> drained) {
         String onClient = " --name " + topology.name() + " " + client.name();
         String restart = ". If this lasts, run nonet restart" + onClient + " nomad.";
         // With ACLs, only servers have the operator's token.
@@ -153,9 +159,13 @@ record NomadControl(Cluster cluster) implements AgentControl {
         NodeStub node = live.get(0);
         List<String> problems = new ArrayList<>();
         if (!node.isReady() || !node.isEligible() || node.drain()) {
-            String remedy = node.drain()
-                    ? ". Run " + runNomad + "node drain -disable " + node.id() + "."
-                    : node.isEligible() ? restart : ". Run " + runNomad + "node eligibility -enable " + node.id() + ".";
+            String remedy = node.isReady() && drained.contains(client.name())
+                    ? ". Run nonet heal --name " + topology.name() + ", which ends its drain."
+                    : node.drain()
+                            ? ". Run " + runNomad + "node drain -disable " + node.id() + "."
+                            : node.isEligible()
+                                    ? restart
+                                    : ". Run " + runNomad + "node eligibility -enable " + node.id() + ".";
             problems.add(node.name() + ": expected ready and eligible, found " + node.status() + " and "
                     + node.schedulingEligibility() + (node.drain() ? ", draining" : "") + remedy);
         }

@@ -70,7 +70,8 @@ class ReadinessTest {
 
     /** Leaves out the problems of drivers, which these registrations do not have. */
     private static List<String> registrationProblems(NodeStub... registered) {
-        return NomadControl.registrationProblems(TOPOLOGY, TOPOLOGY.node("nomad-client-0"), List.of(registered))
+        return NomadControl.registrationProblems(
+                        TOPOLOGY, TOPOLOGY.node("nomad-client-0"), List.of(registered), List.of())
                 .stream()
                 .filter(problem -> !problem.contains(": driver "))
                 .toList();

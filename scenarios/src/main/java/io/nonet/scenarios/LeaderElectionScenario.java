@@ -1,7 +1,6 @@
 package io.nonet.scenarios;
 
 import io.nonet.chaos.Injection;
-import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Needs;
@@ -70,8 +69,10 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
         WriteTraffic before = raft.writeForAWhile("before the fault");
         // Made now, as that needs an answer from the agent.
         Map<String, Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
-        try (var injection = raft.injectProved("kill the only server's agent", "it no longer answers", () -> operator()
-                .kill(server.name(), raft.system().agent().label()))) {
+        try (var injection = raft.cause(
+                "kill the only server's agent",
+                operator -> operator.kill(server.name(), raft.system().agent().label()))) {
+            premise("it no longer answers", injection::awaitEffect);
             raft.checkNothingAcknowledged(List.of(server), new WriteTraffic(writers, 1, cluster.timeline()));
             step("start it again", injection::heal);
             step("wait until it answers", injection::awaitHealed);
@@ -92,7 +93,7 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
         NodeSpec leader = raft.leader();
         long term = raft.recordLeader(leader);
         List<NodeSpec> others = without(leader, raft.system().servers());
-        ProcessFault fault = new ProcessFault(leader.name(), raft.system().service(), action);
+        String[] agent = {leader.name(), raft.system().agent().label()};
         // Made now, as that needs an answer from the agent. The timeout is long enough for the agent to resume.
         Map<String, Writer> toLeader = raft.writers(List.of(leader), RaftStory.LONG_CALL_TIMEOUT);
 
@@ -103,7 +104,9 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
             raft.awaitWrites("before the fault", traffic, 0);
 
             WriteTraffic duringHeal;
-            try (var injection = inject(fault.kind() + " the leader's agent", fault)) {
+            try (var injection = action == Action.PAUSE
+                    ? raft.cause("pause the leader's agent", operator -> operator.pause(agent))
+                    : raft.cause("kill the leader's agent", operator -> operator.kill(agent))) {
                 Bound bound = raft.electionTime();
                 long elected = raft.awaitElection(leader, term, injection);
                 premise("the old leader no longer answers", injection::awaitEffect);

@@ -78,10 +78,10 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
         WriteTraffic before = raft.writeForAWhile("before the fault");
         // Made now, as that needs an answer from the agent.
         Map<String, WriteTraffic.Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
-        try (var cut = raft.injectProved(
+        try (var cut = raft.cause(
                 "cut the only server off from its clients",
-                "the fault took effect",
-                () -> operator().network().with(effect).partition(Link.HOST, server.name()))) {
+                operator -> operator.network().with(effect).partition(Link.HOST, server.name()))) {
+            premise("the fault took effect", cut::awaitEffect);
             raft.checkNothingAcknowledged(List.of(server), new WriteTraffic(writers, 1, cluster.timeline()));
             raft.healNetwork(cut);
         }
@@ -107,9 +107,9 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
         NodeSpec follower = without(leader, servers).get(0);
         List<NodeSpec> majority = without(follower, servers);
         Supplier<Injection> isolation = () ->
-                raft.injectProved("cut a follower off from all other nodes", "the fault took effect", () -> operator()
-                        .isolate(follower.name()));
+                raft.cause("cut a follower off from all other nodes", operator -> operator.isolate(follower.name()));
         raft.writeDuring(majority, isolation, (cut, traffic) -> {
+            premise("the fault took effect", cut::awaitEffect);
             raft.checkNothingAcknowledged(List.of(follower));
             raft.awaitWrites("during the fault", traffic, now());
             raft.checkSameLeader(leader, term, majority);

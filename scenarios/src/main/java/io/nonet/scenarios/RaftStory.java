@@ -8,7 +8,6 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.MemberStatus;
 import io.nonet.cluster.AgentSystem;
@@ -18,6 +17,7 @@ import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.LeaderChanged;
+import io.nonet.operator.Operator;
 import io.nonet.scenarios.internal.RaftLog;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.internal.WriteTraffic;
@@ -141,23 +141,11 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         return ElectionBound.electionTime(raftMultiplier());
     }
 
-    /**
-     * Injects one fault through an operator as a step, and records the operator's proof as a premise. A fault whose election is timed needs
-     * {@link #inject}, since the proof can take longer than the election.
-     */
-    Injection injectProved(String description, String proof, Supplier<Injections> fault) {
-        try {
-            Injection injection = step(description, fault).each().get(0);
-            premise(proof, () -> assertThat(injection.isActive())
-                    .as("the fault is in place")
-                    .isTrue());
-            return injection;
-        } catch (VacuousFaultException e) {
-            premise(proof, () -> {
-                throw e;
-            });
-            throw e;
-        }
+    /** Causes one fault as a step. Its proof is left for later, since that can take longer than an election. */
+    Injection cause(String description, Function<Operator, Injections> fault) {
+        return step(description, () -> fault.apply(operator().withoutWaiting()))
+                .each()
+                .get(0);
     }
 
     /**

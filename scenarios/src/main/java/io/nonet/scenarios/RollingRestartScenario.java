@@ -2,7 +2,6 @@ package io.nonet.scenarios;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -36,9 +35,8 @@ public record RollingRestartScenario(Cluster cluster, Story story) implements Cl
 
     private void restart(RollingRestart rolling, NodeSpec node, NodeSpec leader) {
         RollingRestart.Before before = rolling.before(leader);
-        step(
-                "restart the agent of " + node.name() + (node.equals(leader) ? ", the leader" : ""),
-                () -> cluster.machine(node).services().restart(Service.NOMAD));
+        step("restart the agent of " + node.name() + (node.equals(leader) ? ", the leader" : ""), () -> operator()
+                .restart(node.name(), "nomad"));
         rolling.checkRestarted(node, before);
     }
 

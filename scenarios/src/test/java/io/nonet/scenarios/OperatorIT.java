@@ -83,6 +83,20 @@ class OperatorIT {
     }
 
     @Test
+    void drainWithoutWaitingReturnsWhileItIsStuck(Cluster cluster) {
+        Operator operator = Operator.on(cluster);
+        operator.drain(operator.others("nomad-client", "node-0").toArray(String[]::new));
+        RunningJob job = RunningJob.deploy(cluster, new ShellJob("stuck", "", "count = 2", SLEEP).file());
+
+        operator.withoutWaiting().drain(DrainSpec.withoutDeadline(), "node-0");
+
+        assertThat(job.running()).isNotEmpty();
+        assertThat(operator.status().problems()).hasSize(3).allMatch(problem -> problem.contains("nonet heal"));
+        operator.heal();
+        operator.awaitReady();
+    }
+
+    @Test
     void wrongWordChangesNothing(Cluster cluster) {
         Operator operator = Operator.on(cluster);
 

@@ -183,6 +183,12 @@ public final class SystemCheck {
                 return cut;
             }
         }
+        if (status.startsWith("ready, ")) {
+            return Optional.of("the client is " + status
+                    + (cluster.directory().readDrained().contains(node.name())
+                            ? "; nonet heal --name " + cluster.name() + " ends the drain"
+                            : ""));
+        }
         return HEALTHY.contains(status)
                 ? Optional.empty()
                 : Optional.of("expected the " + title + " agent to be alive, found " + status

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.internal.ShippedJobs;
@@ -84,7 +83,9 @@ public interface ClusterStory {
     }
 
     default Injection inject(String description, Fault fault) {
-        return step(description, () -> Chaos.on(cluster()).inject(fault));
+        return step(
+                description,
+                () -> operator().withoutWaiting().inject(fault).each().get(0));
     }
 
     /** The links between a node and all others, for a network fault. */

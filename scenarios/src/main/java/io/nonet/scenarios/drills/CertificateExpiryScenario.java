@@ -8,12 +8,12 @@ import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,10 +59,10 @@ public record CertificateExpiryScenario(Cluster cluster, Story story) implements
 
     /** Returns a job that was submitted afterwards. */
     private RunningJob expireAndRenew(Drill drill, CertificateRotation.Nomad how) {
-        CertificateRotation rotation = CertificateRotation.on(cluster);
+        Operator operator = operator().withoutWaiting();
         step(
                 "give " + node().name() + " a certificate for " + LIFETIME.toSeconds() + " s",
-                () -> rotation.renew(List.of(node()), Optional.of(LIFETIME), CertificateRotation.Nomad.RESTART));
+                () -> operator.rotateCertificates(LIFETIME, CertificateRotation.Nomad.RESTART, node().name()));
         premise(
                 "its certificate has expired",
                 await("a refusal", LIFETIME.plus(SOON)).pollInterval(Duration.ofSeconds(1)),
@@ -70,7 +70,7 @@ public record CertificateExpiryScenario(Cluster cluster, Story story) implements
                                 .exec(SOON, List.of("consul", "members"))
                                 .stderr())
                         .contains("certificate has expired"));
-        rotation.renew(List.of(node()), Optional.empty(), how);
+        operator.rotateCertificates(how, node().name());
         // Nomad may keep its connection to Consul for days. This ends it.
         cluster.consulSystem().restart(node());
         return drill.runOn(node());

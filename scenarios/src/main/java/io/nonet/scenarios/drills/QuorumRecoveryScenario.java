@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
-import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
@@ -78,7 +77,7 @@ public record QuorumRecoveryScenario(Cluster cluster, Story story) implements Cl
                             .strip());
             drill.reached(GOAL, () -> requireLeads(system, survivor));
             for (NodeSpec lost : without(survivor, system.servers())) {
-                NodeChanges.on(cluster).replace(lost, NodeChanges.Address.SAME, NodeChanges.Data.NONE);
+                operator().withoutWaiting().replaceNodes(lost.name());
             }
             drill.finish(Drill.Loss.WRITES);
             check("the writes that it had before the loss are there", () -> assertThat(

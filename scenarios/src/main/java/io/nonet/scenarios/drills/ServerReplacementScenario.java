@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation;
+import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -35,15 +35,17 @@ public record ServerReplacementScenario(Cluster cluster, Story story) implements
     @DisplayName("all servers are replaced one by one, with new addresses")
     void allServersAreReplaced() {
         try (Drill drill = new Drill(cluster, story)) {
-            NodeChanges changes = NodeChanges.on(cluster);
+            Operator operator = operator().withoutWaiting();
             List<NodeSpec> old = cluster.topology().nodes();
             Set<String> allocations = drill.web.runningIds();
             for (int round = 0; round < 3; round++) {
-                cluster.systems().forEach(system -> changes.add(system.agent().servers()));
+                cluster.systems()
+                        .forEach(system ->
+                                operator.addNode(system.agent().servers().label()));
                 awaitReady();
                 for (AgentSystem system : cluster.systems()) {
                     cluster.shell(leader(system)).run(system.agent().label() + " operator raft list-peers");
-                    changes.remove(system.inRollingOrder(old).get(0));
+                    operator.removeNodes(system.inRollingOrder(old).get(0).name());
                 }
                 awaitReady();
             }
@@ -65,7 +67,7 @@ public record ServerReplacementScenario(Cluster cluster, Story story) implements
             // time would not do: autopilot ignores it until the leader has led for that long.
             cluster.shell(leader(consul)).run("consul operator autopilot set-config -last-contact-threshold=1ns");
             for (NodeSpec server : old.subList(0, 2)) {
-                NodeChanges.on(cluster).add(Role.CONSUL_SERVER);
+                operator().withoutWaiting().addNode(Role.CONSUL_SERVER.label());
                 step("switch " + server.name() + " off at once", cluster.machine(server)::powerOff);
                 cluster.timeline()
                         .record(new Observation.NodeState(server.name(), Optional.empty(), Observation.State.DOWN));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Variable;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Snapshots;
 import io.nonet.junit.NonetTest;
@@ -20,9 +19,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +46,7 @@ public record SnapshotRebuildScenario(Cluster cluster, Story story) implements C
             Map<Agent, Map<String, String>> before = new EnumMap<>(Agent.class);
             cluster.topology().agents().forEach(agent -> before.put(agent, WriteTraffic.readAll(cluster, agent)));
             saveAndLoseAll(folder);
-            Snapshots.on(cluster).restore(folder, Snapshots.ForeignJobs.STARTED);
+            operator().withoutWaiting().restoreSnapshot(Snapshots.ForeignJobs.STARTED, folder);
             drill.reached(GOAL, () -> requireVariable(items));
             before.forEach((agent, stored) -> {
                 Map<String, String> missing = new HashMap<>(stored);
@@ -74,10 +71,12 @@ public record SnapshotRebuildScenario(Cluster cluster, Story story) implements C
             premise(
                     "this Nomad keeps its keys outside of its snapshots",
                     () -> assertThat(folder.resolve(Snapshots.KEYSTORE)).exists());
-            List<Path> files = Stream.of(Agent.values())
-                    .map(agent -> Snapshots.file(folder, agent))
-                    .toList();
-            Snapshots.on(cluster).restore(files, Optional.empty(), Snapshots.ForeignJobs.STARTED);
+            operator()
+                    .withoutWaiting()
+                    .restoreSnapshot(
+                            Snapshots.ForeignJobs.STARTED,
+                            Snapshots.file(folder, Agent.CONSUL),
+                            Snapshots.file(folder, Agent.NOMAD));
             NodeSpec server = cluster.topology().nomadServers().get(0);
             cluster.shell(server).attempt("nomad var get " + VARIABLE + " >/dev/null");
             drill.missed(GOAL, () -> requireVariable(items), server, Service.NOMAD, "no such key .* in keyring");
@@ -94,10 +93,12 @@ public record SnapshotRebuildScenario(Cluster cluster, Story story) implements C
 
     private void saveAndLoseAll(Path folder) {
         operator().saveSnapshot(folder);
-        NodeChanges.on(cluster)
-                .wipe(cluster.topology().nodes().stream()
+        operator()
+                .withoutWaiting()
+                .wipeNodes(cluster.topology().nodes().stream()
                         .filter(node -> !node.is(Role.NOMAD_CLIENT))
-                        .toList());
+                        .map(NodeSpec::name)
+                        .toArray(String[]::new));
         premise("Nomad has lost the variable", await("an answer", SOON), () -> assertThat(
                         cluster.nomad().variables().list())
                 .isEmpty());

@@ -12,7 +12,6 @@ import io.nonet.scenarios.PartitionScenario;
 import io.nonet.scenarios.internal.UpgradeVersions;
 import io.nonet.scenarios.nomad.NodeDrainScenario;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
@@ -62,12 +61,9 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
         String newer = UpgradeVersions.target(agent);
         List<NodeSpec> upgraded = new ArrayList<>(without(leader, system.servers()));
         upgraded.add(clients().get(clients().size() - 1));
-        for (NodeSpec node : upgraded) {
-            step("upgrade " + node.name() + " to " + newer, () -> {
-                cluster.upgrade(node, agent, newer);
-                cluster.readiness().recover(Polling.READY_AGAIN);
-            });
-        }
+        String[] names = upgraded.stream().map(NodeSpec::name).toArray(String[]::new);
+        step("upgrade " + String.join(", ", names) + " to " + newer, () -> operator()
+                .upgrade(agent, newer, names));
         premise("the upgraded agents run " + newer + ", and the leader runs " + older, () -> {
             assertThat(upgraded).extracting(system::version).containsOnly(newer);
             assertThat(system.version(leader)).isEqualTo(older).isNotEqualTo(newer);

@@ -62,10 +62,9 @@ final class ClientDrain {
     }
 
     private void begin() {
-        stage.story.step(
-                "drain " + client.name(),
-                () -> nodes.drain(id, stage.jobs.areBatchJobs() ? DrainSpec.forced() : DrainSpec.withoutDeadline()));
-        record(State.DRAINED);
+        stage.faults
+                .operator()
+                .drain(stage.jobs.areBatchJobs() ? DrainSpec.forced() : DrainSpec.withoutDeadline(), client.name());
         stage.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
                 .filter(node ->
                         node.lastDrain() != null && node.schedulingEligibility().equals("ineligible"))
@@ -83,7 +82,7 @@ final class ClientDrain {
             }
             stage.faults.hold();
         } finally {
-            stage.story.step("make " + client.name() + " eligible again", () -> nodes.stopDrain(id, true));
+            stage.story.step("make " + client.name() + " eligible again", stage.cluster::endDrains);
             record(State.UP);
         }
         stage.faults.evaluateSkippedJobs();

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
@@ -8,6 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
+import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.InconclusiveException;
@@ -101,10 +101,7 @@ public final class FaultSteps {
         List<Injection> injections = new ArrayList<>();
         try {
             injectedAt = cluster.timeline().nanos();
-            story.step(
-                    "inject the faults",
-                    () -> faults.forEach(
-                            fault -> injections.add(Chaos.on(cluster).inject(fault))));
+            story.step("inject the faults", () -> faults.forEach(fault -> injections.add(order(fault))));
             List<String> proofs = story.step(
                     "prove the faults",
                     () -> Parallel.map(injections, one -> words(one.fault()) + ": " + one.awaitEffect()));
@@ -118,14 +115,23 @@ public final class FaultSteps {
         story.step("prove that they are healed", () -> injections.forEach(Injection::awaitHealed));
     }
 
+    /** It waits for nothing, since a round measures from the moment of the order. */
+    Operator operator() {
+        return Operator.on(cluster).withoutWaiting();
+    }
+
+    /** Puts a fault in place, without its proof. */
+    Injection order(Fault fault) {
+        return operator().inject(fault).each().get(0);
+    }
+
     private static String words(Fault fault) {
         return fault.kind() + " on " + String.join(", ", fault.targets());
     }
 
     private Injection inject(Fault fault, Consumer<String> meanwhile) {
         String what = words(fault);
-        try (Injection injection =
-                story.step("inject " + what, () -> Chaos.on(cluster).inject(fault))) {
+        try (Injection injection = story.step("inject " + what, () -> order(fault))) {
             injectedAt = injection.orderedAt();
             String proof = story.step("prove the fault", injection::awaitEffect);
             provedAt = cluster.timeline().nanos();

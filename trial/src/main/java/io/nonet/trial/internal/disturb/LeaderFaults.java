@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault;
@@ -38,9 +37,8 @@ final class LeaderFaults {
             return;
         }
         Fault stop = new ProcessFault(client.name(), Service.NOMAD, Action.KILL);
-        try (Injection injection =
-                stage.story.step("move Nomad's leadership away from " + client.name(), () -> Chaos.on(stage.cluster)
-                        .inject(stop))) {
+        try (Injection injection = stage.story.step(
+                "move Nomad's leadership away from " + client.name(), () -> stage.faults.order(stop))) {
             awaitSuccessor(stage, nomad, client);
             injection.heal();
             injection.awaitHealed();
