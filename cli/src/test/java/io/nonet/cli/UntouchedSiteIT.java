@@ -32,6 +32,8 @@ class UntouchedSiteIT {
             bootstrap_expect = 1
             retry_join = ["SITE"]
             recursors = ["SITE"]
+            domain = "{{ domain }}"
+            alt_domain = "old.test"
             encrypt = "SECRET"
             node_meta { registry = "SECRET" }
             acl { enabled = true tokens { agent = "SECRET" } }
@@ -72,12 +74,22 @@ class UntouchedSiteIT {
         try (ServerSocketChannel onHost = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
             onHost.configureBlocking(false);
             String site = "127.0.0.1:" + onHost.socket().getLocalPort();
+            // A template with its values, and a script that would leave a file if it ran.
             Files.writeString(
-                    agents.resolve("consul.hcl"), CONSUL.replace("SITE", site).replace("SECRET", SECRET));
+                    agents.resolve("consul.hcl.j2"),
+                    CONSUL.replace("SITE", "{{ site }}").replace("SECRET", "{{ key }}"));
             Files.writeString(
-                    agents.resolve("nomad.hcl"), NOMAD.replace("SITE", site).replace("SECRET", SECRET));
+                    agents.resolve("vars.yml"), "site: " + site + "\nkey: " + SECRET + "\ndomain: shop.test\n");
+            Files.writeString(
+                    agents.resolve("install.sh"),
+                    "ADDRESS=" + site + "\nKEY=" + SECRET + "\ncat >/etc/nomad.d/nomad.hcl <<EOF\n"
+                            + NOMAD.replace("SITE", "$ADDRESS").replace("SECRET", "$KEY")
+                            + "bind_addr = \"$(touch " + agents.resolve("ran") + ")\"\nEOF\n");
             nonet("up", "--like", agents.toString(), "--dry-run");
             nonet("up", "--like", agents.toString());
+
+            assertThat(agents.resolve("ran")).doesNotExist();
+            checkNamesStayInside();
 
             // The agents start again, now that the node has a listener.
             nonet("exec", "node-0", "--", "perl", "-e", LISTENER, site);
@@ -107,6 +119,26 @@ class UntouchedSiteIT {
         } finally {
             nonet("down");
         }
+    }
+
+    /** The resolver gets a listener in place of the host's, which hears other names only. */
+    private void checkNamesStayInside() throws Exception {
+        nonet("exec", "node-0", "--", "perl", "-e", LISTENER, "127.0.0.77:53");
+        onNode("echo nameserver 127.0.0.77 >/etc/nonet/resolv.conf; sv restart /etc/service/dns");
+        for (String domain : List.of("shop.test", "old.test")) {
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(onNode("getent hosts consul.service." + domain + "."))
+                            .contains(domain));
+            assertThat(onNode("getent hosts db.service." + domain + ".")).isEmpty();
+        }
+        assertThat(calls()).isEmpty();
+        onNode("timeout 2 getent hosts elsewhere.test.");
+        assertThat(calls()).containsExactly("udp");
+        onNode("rm -r /tmp/called");
+    }
+
+    private String onNode(String script) throws Exception {
+        return nonet("exec", "node-0", "--", "sh", "-c", script + "; true");
     }
 
     private List<String> calls() throws Exception {

@@ -33,15 +33,19 @@ final class AgentReports {
     }
 
     AgentTimers timers(AgentSystem system, List<NodeSpec> nodes) {
-        String settings = system.agent() == Agent.CONSUL ? "DebugConfig" : "config";
-        List<JsonNode> reports = answers(system, nodes, "/v1/agent/self").stream()
-                .map(self -> self.path(settings))
-                .toList();
         return new AgentTimers(
                 system.agent(),
-                reports,
+                settings(system, nodes),
                 answers(system, system.servers(), "/v1/operator/autopilot/configuration")
                         .get(0));
+    }
+
+    /** What these agents run with; one missing node if none has ever answered. */
+    List<JsonNode> settings(AgentSystem system, List<NodeSpec> nodes) {
+        String part = system.agent() == Agent.CONSUL ? "DebugConfig" : "config";
+        return answers(system, nodes, "/v1/agent/self").stream()
+                .map(self -> self.path(part))
+                .toList();
     }
 
     /** Nomad's list of clients, with the fields that its typed client lacks. */

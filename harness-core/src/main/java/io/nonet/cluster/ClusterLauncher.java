@@ -61,6 +61,7 @@ public record ClusterLauncher(
      */
     public Cluster launch(Topology topology, String run, Timeline timeline, LaunchFailure onFailure) {
         VersionCheck.requireUsable(topology);
+        provisioner.validateOnce(topology).forEach(warning -> timeline.record(Observation.Step.warning(warning)));
         ClusterDirectory directory = ClusterDirectory.of(workingDirectory, topology.name());
         Lease lease = new Lease(run, Owner.current(), detached, clock.instant().plus(lifetime), directory.path());
         // In the background, while the provisioner creates the network and the containers.
@@ -93,6 +94,7 @@ public record ClusterLauncher(
             Cluster cluster = new Cluster(topology, provisioner, machines, directory, timeline, onClose);
             try {
                 new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
+                SettingsCheck.run(cluster);
             } catch (NotReadyException | MachineException e) {
                 onFailure.failed(cluster, e);
                 throw e;

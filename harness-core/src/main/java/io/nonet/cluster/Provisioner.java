@@ -81,4 +81,15 @@ public interface Provisioner {
      * @throws EnvironmentUnusableException if something could not be removed; the message names it
      */
     int destroy(String cluster);
+
+    /**
+     * Has the agents' programs check the files of a topology that is {@linkplain io.nonet.topology.TopologyBuilder#like like yours}.
+     *
+     * @return a sentence for each agent that does not know some keys; none if this provisioner has checked the same before, or cannot
+     * @throws io.nonet.topology.TopologyException if an agent refuses settings that the nodes would get
+     * @throws EnvironmentUnusableException if an image is missing
+     */
+    default List<String> validateOnce(Topology topology) {
+        return List.of();
+    }
 }

@@ -17,6 +17,7 @@ import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.TopologyText;
 import io.nonet.cluster.VersionCheck;
+import io.nonet.cluster.internal.AgentValidation;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
@@ -28,6 +29,7 @@ import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,8 @@ public final class DockerProvisioner implements Provisioner {
     private static final int ATTEMPTS = 8;
     /** The number of containers that start in parallel. With more, the engine only waits for its own locks. */
     private static final int PARALLEL = 9;
+
+    private final Set<List<Object>> validated = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> extraLabels;
     private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
@@ -409,6 +413,22 @@ public final class DockerProvisioner implements Provisioner {
      */
     public LoneMachine loneMachine(Versions versions) {
         return LoneMachine.start(docker(), versions);
+    }
+
+    @Override
+    public List<String> validateOnce(Topology topology) {
+        List<String> warnings = new ArrayList<>();
+        for (Versions versions :
+                topology.nodes().stream().map(topology::versions).distinct().toList()) {
+            Optional<List<Object>> files = topology.like().map(like -> List.of(like.notes(), versions));
+            if (files.isPresent() && !validated.contains(files.get())) {
+                try (LoneMachine lone = loneMachine(versions)) {
+                    warnings.addAll(AgentValidation.refusedKeys(lone.machine(), versions, topology));
+                }
+                validated.add(files.get());
+            }
+        }
+        return warnings.stream().distinct().toList();
     }
 
     /**

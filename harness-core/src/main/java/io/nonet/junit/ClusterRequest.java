@@ -109,28 +109,28 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
 
     /** Reads {@code config}: a resource relative to the class, or else a file. Nine nodes if both are empty. */
     static Topology topology(Class<?> test, String config, String like) {
-        Optional<Topology> derived = like.isEmpty() ? Optional.empty() : Optional.of(like(test, like));
         if (config.isEmpty()) {
-            return derived.orElseGet(Topology::nineNodes);
+            return like.isEmpty() ? Topology.nineNodes() : like(test, like, List.of());
         }
         String folder = config.substring(0, config.lastIndexOf('/') + 1);
         UnaryOperator<String> beside = named -> named.startsWith("/") ? named : folder + named;
+        UnaryOperator<String> files = named -> text(test, beside.apply(named));
+        String text = text(test, config);
+        List<String> values = TopologyFile.likeVars(config, text, files);
         return TopologyFile.parse(
-                config,
-                text(test, config),
-                named -> text(test, beside.apply(named)),
-                inFile -> derived.or(() -> inFile.map(named -> like(test, beside.apply(named)))));
+                config, text, files, inFile -> (like.isEmpty() ? inFile.map(beside) : Optional.of(like))
+                        .map(named -> like(test, named, values)));
     }
 
-    private static Topology like(Class<?> test, String folder) {
+    private static Topology like(Class<?> test, String folder, List<String> values) {
         URL resource = test.getResource(folder);
         if (resource == null) {
-            return AgentFolder.read(Path.of(folder), folder);
+            return AgentFolder.read(Path.of(folder), folder, values);
         }
         if (!resource.getProtocol().equals("file")) {
             throw new TopologyException(folder, "a folder on the disk", "one in an archive");
         }
-        return AgentFolder.read(Path.of(URI.create(resource.toString())), folder);
+        return AgentFolder.read(Path.of(URI.create(resource.toString())), folder, values);
     }
 
     private static String text(Class<?> test, String config) {

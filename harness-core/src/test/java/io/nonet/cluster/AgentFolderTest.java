@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +32,7 @@ class AgentFolderTest {
         Files.write(folder.resolve("agent.key"), new byte[] {0, -1});
         Files.createSymbolicLink(folder.resolve("again"), folder);
 
-        Topology read = AgentFolder.read(folder, "ours");
+        Topology read = AgentFolder.read(folder, "ours", List.of());
         Topology running = TopologyText.read(
                         "nonet", TopologyText.write(read, Addresses.assign(read, Subnet.parse("10.1.0.0/24"))))
                 .orElseThrow();
@@ -46,7 +47,7 @@ class AgentFolderTest {
         Files.writeString(folder.resolve("nomad.hcl"), AGENT);
         Files.createSymbolicLink(folder.resolve("more.hcl"), folder.resolve("absent"));
 
-        assertThatThrownBy(() -> AgentFolder.read(folder, "ours"))
+        assertThatThrownBy(() -> AgentFolder.read(folder, "ours", List.of()))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("ours/more.hcl");
     }

@@ -364,6 +364,9 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
 
     /** Checks that none of these servers leads. An old leader takes a while to step down. */
     void checkNoLeader(List<NodeSpec> servers) {
+        premise("the servers log their state in Raft", await("a state in each log", soon()), () -> assertThat(servers)
+                .as("servers whose log_level is at most INFO")
+                .allMatch(server -> log(server).lastState().isPresent()));
         check(
                 "none of " + listed(servers) + " leads",
                 Safety.within(await("no leader among " + listed(servers), soon()), () -> assertThat(servers)

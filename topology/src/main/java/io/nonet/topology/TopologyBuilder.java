@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.DerivedCluster;
+import io.nonet.topology.internal.Remarks;
+import io.nonet.topology.internal.template.AgentTexts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -103,7 +105,17 @@ public final class TopologyBuilder {
      * @param texts the files, by their paths below that folder, such as {@code edge/nomad.d/client.hcl}
      */
     public TopologyBuilder like(String folder, Map<String, String> texts) {
-        DerivedCluster derived = DerivedCluster.of(folder, texts);
+        return like(folder, texts, List.of());
+    }
+
+    /**
+     * The same with values for the templates among the files. They win over those that the files have.
+     *
+     * @param values each is {@code NAME=VALUE}, or {@code KIND:NAME=VALUE} for one kind of machine, such as {@code server:is_server=true}
+     */
+    public TopologyBuilder like(String folder, Map<String, String> texts, List<String> values) {
+        Remarks remarks = new Remarks();
+        DerivedCluster derived = DerivedCluster.of(folder, AgentTexts.in(texts, values, remarks), remarks);
         like = Optional.of(derived.profiles());
         raftMultiplier = derived.raftMultiplier();
         return nodes(derived.nodes())

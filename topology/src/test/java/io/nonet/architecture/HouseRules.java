@@ -37,7 +37,7 @@ public final class HouseRules {
             // The components are part of a topology. They have their own package only because they are not promised.
             .ignoreDependency(
                     JavaClass.Predicates.resideInAPackage("io.nonet.topology"),
-                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal"))
+                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal.."))
             // The same for the images of the host's engine.
             .ignoreDependency(
                     JavaClass.Predicates.resideInAPackage("io.nonet.docker"),

@@ -4,9 +4,12 @@ import io.nonet.observe.FileErrors;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TextDecoder;
-import io.nonet.topology.internal.AgentFile;
+import io.nonet.topology.internal.AgentText;
+import io.nonet.topology.internal.template.AgentTexts;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -14,20 +17,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads the folder of {@code --like}. It opens no keys, certificates or hidden files. */
+/** Reads the folder of {@code --like}. It opens no keys, certificates or hidden files, except {@code .env}. */
 public final class AgentFolder extends SimpleFileVisitor<Path> {
-    private static final int MOST_ENTRIES = 5000;
-    private static final int MOST_FILES = 500;
+    private static final int MOST_ENTRIES = 50_000;
+    private static final int MOST_BYTES = 64 << 20;
     private static final int LARGEST = 256 << 10;
 
     private final Path folder;
     private final String name;
     private final Map<String, String> texts = new TreeMap<>();
     private int entries;
+    private long bytes;
 
     private AgentFolder(Path folder, String name) {
         this.folder = folder;
@@ -38,9 +43,10 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
      * The cluster that the agent files in a folder describe.
      *
      * @param name of the folder, for messages and reports
+     * @param values for its templates, as {@link io.nonet.topology.TopologyBuilder#like(String, Map, List)} takes them
      * @throws TopologyException if they cannot be read, are too many, or are not those of one cluster
      */
-    public static Topology read(Path folder, String name) {
+    public static Topology read(Path folder, String name, List<String> values) {
         if (!Files.isDirectory(folder)) {
             throw new TopologyException(
                     name, "a folder with the agents' files", Files.exists(folder) ? "a file" : "nothing of that name");
@@ -51,13 +57,13 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
         } catch (IOException e) {
             throw reader.unreadable(folder, e);
         }
-        return Topology.builder().like(name, reader.texts).build();
+        return Topology.builder().like(name, reader.texts, values).build();
     }
 
     @Override
     public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-        boolean hasRuns = path.endsWith("runs");
-        return path.equals(folder) || (isVisible(path) && !hasRuns)
+        boolean isGenerated = path.endsWith("runs") || path.endsWith("node_modules") || path.endsWith("site-packages");
+        return path.equals(folder) || (isVisible(path) && !isGenerated)
                 ? FileVisitResult.CONTINUE
                 : FileVisitResult.SKIP_SUBTREE;
     }
@@ -65,22 +71,51 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
         String relative = folder.relativize(path).toString();
-        if (isVisible(path) && !attributes.isOther() && AgentFile.mayBeOne(relative)) {
-            if (attributes.size() > LARGEST) {
+        if (!isVisible(path) || attributes.isOther() || !AgentTexts.isWorthReading(relative)) {
+            return FileVisitResult.CONTINUE;
+        }
+        byte[] content = {};
+        try (InputStream file = Files.newInputStream(path)) {
+            content = file.readNBytes(LARGEST);
+            bytes += content.length;
+            if (attributes.size() <= LARGEST) {
+                texts.put(relative, TextDecoder.decode(content));
+            } else if (isLoaded(path) || (isNamedAfterAnAgent(path) && hasAgentsKeys(content))) {
                 throw new TopologyException(name + "/" + relative, "an agent's file of at most 256 KB", "a larger one");
             }
-            try {
-                texts.put(relative, TextDecoder.decode(Files.readAllBytes(path)));
-            } catch (IOException e) {
+        } catch (CharacterCodingException e) {
+            if (isLoaded(path) || hasAgentsKeys(content)) {
+                throw unreadable(path, e);
+            }
+        } catch (IOException e) {
+            if (isNamedAfterAnAgent(path)) {
                 throw unreadable(path, e);
             }
         }
         return FileVisitResult.CONTINUE;
     }
 
+    /** Any other program's file is skipped if it cannot be read. */
+    private boolean isNamedAfterAnAgent(Path path) {
+        return isLoaded(path)
+                || folder.relativize(path)
+                        .toString()
+                        .matches("(?is)[^/]*\\.hcl|.*(consul|nomad|server|client)([^./]*|.*\\.(hcl|json))");
+    }
+
+    private static boolean isLoaded(Path path) {
+        return path.toString().matches("(?s).*(consul|nomad)\\.d/[^/]*\\.(hcl|json)");
+    }
+
+    private static boolean hasAgentsKeys(byte[] content) {
+        return AgentText.hasAgentsKeys(new String(content, StandardCharsets.ISO_8859_1));
+    }
+
     @Override
     public FileVisitResult visitFileFailed(Path path, IOException e) {
-        if (e instanceof FileSystemLoopException || !isVisible(path)) {
+        if (e instanceof FileSystemLoopException
+                || !isVisible(path)
+                || !(path.equals(folder) || isNamedAfterAnAgent(path))) {
             return FileVisitResult.CONTINUE;
         }
         throw unreadable(path, e);
@@ -88,14 +123,15 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
 
     /** Also counts the entry. */
     private boolean isVisible(Path path) {
-        if (++entries > MOST_ENTRIES || texts.size() > MOST_FILES) {
+        if (++entries > MOST_ENTRIES || bytes > MOST_BYTES) {
             throw new TopologyException(
                     name,
-                    "a folder with only the agents' files: at most %d of them, among %d entries"
-                            .formatted(MOST_FILES, MOST_ENTRIES),
+                    "a folder with at most %d entries, and %d MB of settings and scripts"
+                            .formatted(MOST_ENTRIES, MOST_BYTES >> 20),
                     "more");
         }
-        return !String.valueOf(path.getFileName()).startsWith(".");
+        return !String.valueOf(path.getFileName()).startsWith(".")
+                || (path.endsWith(".env") && Files.isRegularFile(path));
     }
 
     private TopologyException unreadable(Path path, IOException e) {

@@ -100,10 +100,11 @@ public final class ClusterFit {
     }
 
     private FittedCluster onOwnClients(List<AdaptedJob> jobs) {
-        if (jobs.stream().anyMatch(job -> !job.refusals(base).isEmpty())) {
+        Topology stated = WithheldValues.giveTo(base, jobs);
+        if (jobs.stream().anyMatch(job -> !job.refusals(stated).isEmpty())) {
             return complete(base, jobs);
         }
-        OwnClients clients = new OwnClients(base);
+        OwnClients clients = new OwnClients(stated);
         List<Obstacle> unmet = new ArrayList<>();
         for (Demand demand : demands(jobs)) {
             unmet.addAll(ofMachines(demand));
@@ -131,7 +132,7 @@ public final class ClusterFit {
 
     /** Adds only Vault and Connect, if jobs need them and the cluster is not like the user's, and names what keeps a job from running whatever its placement. */
     public static FittedCluster complete(Topology base, List<AdaptedJob> jobs) {
-        Topology topology = base.like().isPresent() ? base : withComponents(base, jobs);
+        Topology topology = base.like().isPresent() ? WithheldValues.giveTo(base, jobs) : withComponents(base, jobs);
         return new FittedCluster(
                 topology, Differences.ofCluster(base, topology), new ObstacleList(obstacles(topology, jobs)));
     }
@@ -236,12 +237,16 @@ public final class ClusterFit {
     }
 
     private static Topology withRegionAndApi(Topology topology, List<AdaptedJob> jobs) {
+        return withApi(withRegion(topology, jobs), jobs);
+    }
+
+    static Topology withRegion(Topology topology, List<AdaptedJob> jobs) {
         String region = jobs.stream()
                 .map(ClusterFit::region)
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElse(topology.region());
-        return withApi(topology.toBuilder().region(region).build(), jobs);
+        return topology.toBuilder().region(region).build();
     }
 
     private static Topology withApi(Topology topology, List<AdaptedJob> jobs) {

@@ -31,6 +31,7 @@ public final class TopologyFile {
     private final GroupsReader groups;
     private final TopologyBuilder builder;
     private Optional<String> like = Optional.empty();
+    private final List<String> likeVars = new ArrayList<>();
     private final List<StatedProfile> profiles = new ArrayList<>();
     /** Applied after the layout, wherever that stands in the file. */
     private final List<Runnable> counts = new ArrayList<>();
@@ -112,6 +113,11 @@ public final class TopologyFile {
                 .keys();
     }
 
+    /** The entries of a file's {@code like-vars}, for {@link TopologyBuilder#like(String, Map, List)}. Parameters and errors are those of {@link #keys}. */
+    public static List<String> likeVars(String fileName, String yaml, UnaryOperator<String> files) {
+        return List.copyOf(new TopologyFile(fileName, yaml, Topology.builder()).read(files).likeVars);
+    }
+
     /**
      * The text of a file that describes a topology, with the name of each node. It states the behaviour from {@link TopologyBuilder#like}
      * itself, and refers to the {@link #configurationFiles}.
@@ -162,6 +168,7 @@ public final class TopologyFile {
         keys.put("vault", yaml.truth(builder::vault));
         keys.put("client-disks", yaml.truth(builder::clientDisks));
         keys.put("like", yaml.oneOrList(yaml.text(folder -> like = Optional.of(folder)), profile()));
+        keys.put("like-vars", yaml.oneOrList(yaml.text(likeVars::add), yaml.text(likeVars::add)));
         // nonet try reads these.
         keys.put("defaults", yaml.anything());
         keys.put("jobs", yaml.anything());

@@ -6,32 +6,49 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.VersionRange;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What a cluster has taken from the user's agent files. It has no secret and no address, so it is stored with a running cluster.
  *
  * @param folder as the user has named it
  * @param notes what became of each setting; none for a running cluster
+ * @param withheld is not stored either
  */
-public record AgentProfiles(String folder, List<Profile> profiles, List<Note> notes) {
+public record AgentProfiles(String folder, List<Profile> profiles, List<Note> notes, Withheld withheld) {
     /**
      * The behaviour of one agent on one kind of machine.
      *
      * @param nodes those that were derived for this kind
-     * @param hcl the honoured settings, also those of other versions. An empty list of servers asks for Nonet's
+     * @param hcl its {@link CleanFile}s with the honoured settings, also those of other versions. An empty list of servers asks for Nonet's
      */
     public record Profile(Agent agent, List<NodeSpec> nodes, String hcl) {
         public Profile {
             nodes = List.copyOf(nodes);
         }
 
-        List<AgentSetting> settings() {
-            return ConfigurationReader.read("", hcl);
+        static Profile of(Agent agent, List<NodeSpec> nodes, List<CleanFile> files) {
+            return new Profile(agent, nodes, CleanFile.write(files));
+        }
+
+        List<CleanFile> files() {
+            return CleanFile.read(hcl);
+        }
+
+        /** The same with settings after all others. */
+        Profile with(List<AgentSetting> more) {
+            return of(
+                    agent,
+                    nodes,
+                    Stream.concat(files().stream(), Stream.of(new CleanFile(CleanFile.NONETS, more)))
+                            .toList());
         }
     }
 
@@ -41,6 +58,8 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
         REPLACED,
         HONOURED,
         LEFT_OUT,
+        /** The agent takes the value of another file, which the detail names. */
+        OVERRIDDEN,
         SKIPPED,
         ASSUMED
     }
@@ -48,7 +67,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
     /**
      * One line of the summary.
      *
-     * @param place a file, perhaps with a line; empty for an assumption
+     * @param place a file, perhaps with a line; empty for an assumption that is not about one setting
      * @param versions those of the agent that have the setting
      */
     public record Note(Outcome outcome, String place, String key, String detail, Agent agent, VersionRange versions) {
@@ -62,21 +81,50 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
         notes = List.copyOf(notes);
     }
 
-    /** The honoured settings of an agent. A node that was not derived gets those of the kinds that have its roles. */
+    public AgentProfiles(String folder, List<Profile> profiles, List<Note> notes) {
+        this(folder, profiles, notes, Withheld.NOTHING);
+    }
+
+    /** The honoured settings that an agent runs with. */
     public AgentSettings settings(Agent agent, NodeSpec node) {
+        return Merge.of(
+                agent, files(agent, node).stream().map(CleanFile::settings).toList());
+    }
+
+    /** The values that a client's files state and it does not get; see {@link Withheld}. */
+    public Map<String, String> withheld(NodeSpec client) {
+        return nearest(Agent.NOMAD, Role.NOMAD_CLIENT.label(), client)
+                .map(profile ->
+                        withheld.values().getOrDefault(profile.nodes().get(0).name(), Map.of()))
+                .orElse(Map.of());
+    }
+
+    /** The same for clients that have changed, and keep the behaviour of their kind. */
+    AgentProfiles with(UnaryOperator<NodeSpec> change) {
+        return new AgentProfiles(
+                folder,
+                profiles.stream()
+                        .map(one -> new Profile(
+                                one.agent(), one.nodes().stream().map(change).toList(), one.hcl()))
+                        .toList(),
+                notes,
+                withheld);
+    }
+
+    /** In the order in which an agent reads them. A node that was not derived gets those of the kinds that have its roles. */
+    List<CleanFile> files(Agent agent, NodeSpec node) {
+        String server = agent.servers().label();
         String client = agent == Agent.CONSUL ? Components.CONSUL_CLIENT : Role.NOMAD_CLIENT.label();
-        List<AgentSetting> settings = new ArrayList<>();
-        for (String component : List.of(agent.servers().label(), client)) {
-            if (node.runs().contains(component)) {
-                nearest(agent, component, node).stream()
-                        .flatMap(profile -> profile.settings().stream())
-                        .filter(setting -> component.equals(client)
-                                ? !setting.isWithin("server")
-                                : !setting.isWithin("client") && !setting.isWithin("plugin"))
-                        .forEach(settings::add);
-            }
-        }
-        return new AgentSettings(settings);
+        Map<Profile, List<String>> roles = new LinkedHashMap<>();
+        Stream.of(server, client).filter(node.runs()::contains).forEach(component -> nearest(agent, component, node)
+                .ifPresent(profile ->
+                        roles.computeIfAbsent(profile, any -> new ArrayList<>()).add(component)));
+        List<CleanFile> files = new ArrayList<>();
+        roles.forEach((profile, its) -> profile.files()
+                .forEach(file ->
+                        files.add(file.without(setting -> !its.contains(setting.isWithin("server") ? server : client)
+                                && setting.key().matches("(server|client|plugin)(\\..*)?")))));
+        return files;
     }
 
     private Optional<Profile> nearest(Agent agent, String component, NodeSpec node) {
@@ -144,14 +192,11 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
 
     /** The same with one multiplier for both systems. */
     public AgentProfiles withRaftMultiplier(int multiplier) {
-        List<Profile> changed = new ArrayList<>();
-        for (Profile profile : profiles) {
-            List<AgentSetting> settings = new ArrayList<>(profile.settings());
-            settings.add(AgentSetting.of(
-                    multiplierKey(profile.agent()), AgentSetting.Form.LITERAL, Integer.toString(multiplier)));
-            changed.add(new Profile(profile.agent(), profile.nodes(), ConfigurationWriter.write(settings)));
-        }
-        return new AgentProfiles(folder, changed, notes);
+        List<Profile> changed = profiles.stream()
+                .map(profile -> profile.with(List.of(AgentSetting.of(
+                        multiplierKey(profile.agent()), AgentSetting.Form.LITERAL, Integer.toString(multiplier)))))
+                .toList();
+        return new AgentProfiles(folder, changed, notes, withheld);
     }
 
     /** That of a server. The defaults are {@code DefaultRaftMultiplier} of Consul, and that in {@code convertServerConfig} of Nomad. */

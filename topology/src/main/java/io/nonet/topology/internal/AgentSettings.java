@@ -7,6 +7,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -20,6 +21,15 @@ public record AgentSettings(List<AgentSetting> all) {
 
     /** What the files of an agent say at the launch, with placeholders for the addresses and secrets that Nonet adds. */
     public static AgentSettings of(Topology topology, NodeSpec node, Agent agent) {
+        List<List<AgentSetting>> files = new ArrayList<>();
+        files(topology, node, agent).forEach((name, text) -> files.add(ConfigurationReader.read(name, text)));
+        topology.configurationOf(agent, node)
+                .forEach(file -> files.add(ConfigurationReader.read(file.name(), file.text())));
+        return Merge.of(agent, files);
+    }
+
+    /** The texts of those that Nonet writes, in the order of their names. */
+    static Map<String, String> files(Topology topology, NodeSpec node, Agent agent) {
         NodeFiles.Secrets none = new NodeFiles.Secrets() {
             @Override
             public String gossipKey(Agent any) {
@@ -31,41 +41,15 @@ public record AgentSettings(List<AgentSetting> all) {
                 return "";
             }
         };
-        List<List<AgentSetting>> files = new ArrayList<>();
-        new TreeMap<>(NodeFiles.render(topology, node, Addresses.assign(topology, Subnet.parse("10.0.0.0/24")), none))
+        String folder = "/etc/" + agent.label() + ".d/";
+        Map<String, String> files = new TreeMap<>();
+        NodeFiles.render(topology, node, Addresses.assign(topology, Subnet.parse("10.0.0.0/24")), none)
                 .forEach((path, text) -> {
-                    if (path.startsWith("/etc/" + agent.label() + ".d/")) {
-                        files.add(ConfigurationReader.read(path, text.content()));
+                    if (path.startsWith(folder)) {
+                        files.put(path.substring(folder.length()), text.content());
                     }
                 });
-        topology.configurationOf(agent, node)
-                .forEach(file -> files.add(ConfigurationReader.read(file.name(), file.text())));
-        return merged(agent, files);
-    }
-
-    /** Consul joins the lists of several files. In Nomad, the configuration of a plugin replaces an earlier one as a whole. */
-    static AgentSettings merged(Agent agent, List<List<AgentSetting>> files) {
-        List<AgentSetting> all = new ArrayList<>();
-        for (List<AgentSetting> file : files) {
-            for (AgentSetting setting : file) {
-                if (setting.isWithin("plugin") && setting.path().size() > 3) {
-                    all.removeIf(earlier -> earlier.isWithin(
-                            setting.at(setting.path().subList(0, 3)).key()));
-                }
-            }
-            AgentSettings earlier = new AgentSettings(all);
-            for (AgentSetting setting : file) {
-                boolean isJoined = agent == Agent.CONSUL && setting.form() == AgentSetting.Form.LIST;
-                all.add(
-                        isJoined
-                                ? setting.with(
-                                        setting.form(),
-                                        Stream.concat(earlier.texts(setting.key()).stream(), setting.values().stream())
-                                                .toList())
-                                : setting);
-            }
-        }
-        return new AgentSettings(all);
+        return files;
     }
 
     /** Those of a file without the blocks that have keys. */

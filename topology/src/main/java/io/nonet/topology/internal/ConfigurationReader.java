@@ -56,13 +56,24 @@ public final class ConfigurationReader {
         open.push(new Level(List.of(), false, 1, List.of(), 0));
         for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
             String read = token.kind() == Kind.OPENING ? string(token.text()) : token.text();
+            if (read.matches("[\n},]")) {
+                endHoles();
+            }
             if (!token.isBlank() && !read.equals(",")) {
                 token(read);
             }
             line += (int) read.chars().filter(c -> c == '\n').count();
         }
+        endHoles();
         if (open.size() > 1 || valueIsNext || !keys.isEmpty()) {
             throw wrong("a closing bracket or a value", "the end of the file");
+        }
+    }
+
+    /** A {@link Hole} by itself stands for whole settings. */
+    private void endHoles() {
+        if (!valueIsNext && !keys.isEmpty() && keys.stream().allMatch(Hole::isIn)) {
+            value(Form.TEXT, keys.get(0));
         }
     }
 
@@ -88,6 +99,8 @@ public final class ConfigurationReader {
             close(c == ']');
         } else if ((c == '=' || c == ':') && !keys.isEmpty() && !valueIsNext) {
             valueIsNext = true;
+        } else if (Hole.isIn(token) && !token.startsWith("<<")) {
+            word(token);
         } else if (valueIsNext || inList()) {
             // Agents refuse other values too, but they log them, and one may be a secret without its quotation
             // marks.

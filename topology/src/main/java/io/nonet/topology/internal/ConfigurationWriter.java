@@ -1,24 +1,34 @@
 package io.nonet.topology.internal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Writes settings as HCL. In JSON, Nomad takes several of its nested blocks for unknown keys. */
 final class ConfigurationWriter {
     private ConfigurationWriter() {}
 
-    /** Of two settings with the same key, the later one counts. */
+    /** Of two settings with the same key, the later one counts. A block without keys stays. */
     static String write(List<AgentSetting> settings) {
-        return block(settings, 0);
+        Set<List<String>> withKeys = new HashSet<>();
+        settings.forEach(setting -> IntStream.range(1, setting.path().size())
+                .forEach(end -> withKeys.add(setting.path().subList(0, end))));
+        return block(
+                settings.stream()
+                        .filter(setting ->
+                                setting.form() != AgentSetting.Form.BLOCK || !withKeys.contains(setting.path()))
+                        .toList(),
+                0);
     }
 
     private static String block(List<AgentSetting> settings, int depth) {
         Map<String, List<AgentSetting>> byName = settings.stream()
-                .filter(setting -> setting.form() != AgentSetting.Form.BLOCK
-                        && setting.path().size() > depth)
+                .filter(setting -> setting.path().size() > depth)
                 .collect(Collectors.groupingBy(setting -> name(setting, depth), TreeMap::new, Collectors.toList()));
         String indent = "  ".repeat(depth);
         StringBuilder hcl = new StringBuilder();
@@ -28,7 +38,7 @@ final class ConfigurationWriter {
             hcl.append(indent)
                     .append(name)
                     .append(
-                            last.path().size() == next
+                            last.path().size() == next && last.form() != AgentSetting.Form.BLOCK
                                     ? " = " + value(last)
                                     : " {\n" + block(within, next) + indent + "}")
                     .append('\n');
@@ -37,7 +47,7 @@ final class ConfigurationWriter {
     }
 
     private static boolean hasLabel(AgentSetting setting, int depth) {
-        return depth == 0 && setting.isWithin("plugin");
+        return depth == 0 && setting.isWithin("plugin") && setting.path().size() > 1;
     }
 
     private static String name(AgentSetting setting, int depth) {
@@ -53,7 +63,8 @@ final class ConfigurationWriter {
             case LIST ->
                 setting.values().stream().map(ConfigurationWriter::quoted).collect(Collectors.joining(", ", "[", "]"));
             case TEXT -> quoted(setting.text());
-            case LITERAL, BLOCK -> setting.text();
+            case LITERAL -> setting.text();
+            case BLOCK -> "{}";
         };
     }
 

@@ -33,45 +33,69 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
                 .forEach((folder, files) -> {
                     List<AgentFile> withRole =
                             files.stream().filter(file -> hasRole(file, files)).toList();
-                    boolean isCommon = folder.matches("(?is)(.*/)?(common|shared|base|all)/.*");
-                    boolean isOwn = AgentFile.ownerOf(root + "/" + folder).isPresent();
-                    if (isOwn && !withRole.isEmpty() && !hasAlternatives(withRole, remarks)) {
+                    boolean isCommon = AgentFiles.isCommon(folder);
+                    boolean isOwn = FileOwner.byFolder(root + "/" + folder).isPresent();
+                    if (isOwn
+                            && !withRole.isEmpty()
+                            && (files.get(0).use().isByPlaybook() || !hasAlternatives(withRole, remarks))) {
                         found.add(of(folder.isEmpty() ? "./" : folder, files));
                     } else if (agent == Agent.CONSUL
                             && withRole.isEmpty()
-                            && !isCommon
+                            && (!isCommon || files.get(0).use().isByPlaybook())
                             && !folder.isEmpty()
-                            && (folder.endsWith(".d/") || files.stream().anyMatch(ConfiguredAgent::isWhole))) {
+                            && (folder.endsWith(".d/") || files.stream().anyMatch(AgentFile::isWhole))) {
                         found.add(of(folder, files));
                     } else {
                         withRole.forEach(file -> found.add(of(file.path(), List.of(file))));
                         files.stream().filter(file -> !withRole.contains(file)).forEach(fragments::add);
                         if (isOwn && withRole.isEmpty() && !isCommon && agent == Agent.NOMAD) {
-                            files.stream()
-                                    .filter(ConfiguredAgent::isWhole)
-                                    .forEach(file -> refuseWithoutRole(file, remarks));
+                            files.stream().filter(AgentFile::isWhole).forEach(file -> refuseWithoutRole(file, remarks));
                         }
                     }
                 });
         if (agent == Agent.CONSUL && found.stream().noneMatch(ConfiguredAgent::isClient)) {
             // As in the vendor's guide, where servers have one file more than clients.
             fragments.stream()
-                    .filter(file -> file.isNamedClient() || (isWhole(file) && !file.isNamedServer()))
+                    .filter(file -> file.isNamedClient() || (file.isWhole() && !file.isNamedServer()))
                     .findFirst()
                     .ifPresent(file -> found.add(new ConfiguredAgent(agent, file.path(), false, true, List.of())));
         }
         fragments.stream().filter(file -> readers(file, found).isEmpty()).forEach(file -> {
             if (agent == Agent.CONSUL && found.isEmpty()) {
-                remarks.skip(file.path(), "no agent reads it");
+                remarks.skip(file.text().file(), "no agent reads it");
             } else {
                 refuseWithoutRole(file, remarks);
             }
         });
-        return found.stream()
+        List<ConfiguredAgent> agents = found.stream()
                 .map(one -> one.with(fragments.stream()
                         .filter(file -> readers(file, found).contains(one))
                         .toList()))
                 .toList();
+        return agents.stream().map(one -> one.completedFrom(agents)).toList();
+    }
+
+    /** A server's file without {@code data_dir} is no whole agent. It needs the only files that have that and name no role. */
+    private ConfiguredAgent completedFrom(List<ConfiguredAgent> agents) {
+        List<ConfiguredAgent> common = agents.stream()
+                .filter(other ->
+                        other.settings().has("data_dir") && other.files.stream().noneMatch(AgentFile::hasRole))
+                .toList();
+        if (!isServer || isByPlaybook() || settings().has("data_dir") || common.size() != 1) {
+            return this;
+        }
+        return with(common.get(0).files.stream()
+                .filter(file -> !files.contains(file))
+                .toList());
+    }
+
+    boolean isByPlaybook() {
+        return files.stream().anyMatch(file -> file.use().isByPlaybook());
+    }
+
+    /** Whether it is that of one host of an inventory. */
+    boolean isOfOneHost() {
+        return files.stream().anyMatch(file -> file.use() == AgentText.Use.ON_HOST);
     }
 
     /** One with the vendor's defaults. */
@@ -81,7 +105,14 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
 
     private static ConfiguredAgent of(String origin, List<AgentFile> files) {
         Agent agent = files.get(0).agent();
-        boolean isServer = files.stream().anyMatch(AgentFile::makesServer);
+        // In Consul, the last file that has the key decides.
+        boolean isServer = files.stream().anyMatch(AgentFile::makesServer)
+                && Merge.of(
+                                agent,
+                                files.stream()
+                                        .map(file -> file.settings().all())
+                                        .toList())
+                        .isOn("server", true);
         return new ConfiguredAgent(
                 agent,
                 origin,
@@ -91,17 +122,12 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
     }
 
     private static void refuseWithoutRole(AgentFile file, Remarks remarks) {
-        remarks.refuse(Obstacle.ROLES, file.path() + ": no file says whether its agent is a server or a client");
-    }
-
-    private static boolean isWhole(AgentFile file) {
-        return file.settings().has("data_dir", "retry_join");
+        remarks.refuse(Obstacle.ROLES, file.text().file() + ": no file says whether its agent is a server or a client");
     }
 
     /** A file of Consul's is a client's if the server's file beside it does not need it. */
     private static boolean hasRole(AgentFile file, List<AgentFile> beside) {
-        return file.makesServer()
-                || file.makesClient()
+        return file.hasRole()
                 || (file.agent() == Agent.CONSUL
                         && file.settings().has("data_dir")
                         && beside.stream()
@@ -166,8 +192,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
     }
 
     AgentSettings settings() {
-        return AgentSettings.merged(
-                agent, files.stream().map(file -> file.settings().all()).toList());
+        return Merge.of(agent, files.stream().map(file -> file.settings().all()).toList());
     }
 
     /** The words of its path that tell its kind of machine, such as {@code edge} of {@code edge/etc/nomad.d/}. */

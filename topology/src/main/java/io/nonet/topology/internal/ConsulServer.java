@@ -6,6 +6,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Consul's agent in server mode. */
 final class ConsulServer extends ConsulComponent {
@@ -17,8 +18,10 @@ final class ConsulServer extends ConsulComponent {
     /** Consul recognises servers by these alone ({@code verify_server_hostname}). */
     @Override
     public List<String> certificateNames(Topology topology, NodeSpec node) {
-        String server = "server." + topology.datacenter() + ".consul";
-        return List.of(server, node.name() + "." + server);
+        return Resolver.domains(topology).stream()
+                .map(domain -> "server." + topology.datacenter() + "." + domain)
+                .flatMap(server -> Stream.of(server, node.name() + "." + server))
+                .toList();
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentProfiles.Profile;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,19 +33,22 @@ public record DerivedCluster(
     /**
      * Reads the files, and calls nobody.
      *
-     * @param texts by their paths below the folder
+     * @param remarks has what there was to say while the texts were found
      * @throws TopologyException if they are not those of one cluster; has all places to look at
      */
-    public static DerivedCluster of(String folder, Map<String, String> texts) {
-        Remarks remarks = new Remarks();
+    public static DerivedCluster of(String folder, List<AgentText> texts, Remarks remarks) {
         // Only its own name tells what it is.
         String root = folder.replaceFirst("/+$", "").replaceFirst("(?s).*/", "");
-        List<AgentFile> files = AgentFile.among(root, texts, remarks);
+        List<AgentFile> files = AgentFiles.among(root, texts, remarks);
+        for (Agent agent : Agent.values()) {
+            // While values are missing, so are roles; that is no problem of its own.
+            Environments.requireOne(folder, ConfiguredAgent.among(agent, root, files, new Remarks()), remarks);
+        }
         remarks.requireNoProblem(folder);
         if (files.isEmpty()) {
             throw new TopologyException(
                     folder,
-                    "a folder with the configuration of Consul or Nomad agents, in .hcl or .json files",
+                    "a folder with the configuration of Consul or Nomad agents, as files, templates or scripts",
                     "no such file");
         }
         List<ConfiguredAgent> nomads = new ArrayList<>(ConfiguredAgent.among(Agent.NOMAD, root, files, remarks));
@@ -52,12 +57,28 @@ public record DerivedCluster(
                 "datacenter",
                 DerivedMachine.agreed(consuls, "datacenter", remarks).or(() -> nomads.stream()
                         .filter(any -> consuls.isEmpty())
+                        .sorted(Comparator.comparing(nomad -> !nomad.isServer()))
                         .flatMap(nomad -> nomad.settings().text("datacenter").stream())
                         .findFirst()),
                 "dc1",
                 remarks);
         String region = label("region", DerivedMachine.agreed(nomads, "region", remarks), "global", remarks);
         addMissingRoles(consuls, nomads, remarks);
+        nomads.stream()
+                .filter(nomad -> nomad.isServer() && !nomad.isClient())
+                .flatMap(nomad -> nomad.settings().text("datacenter").stream())
+                .filter(name -> !name.isEmpty() && !name.equalsIgnoreCase(datacenter))
+                .forEach(name -> remarks.assume("Nomad's servers in the datacenter " + datacenter + " in place of "
+                        + name + ", which no job notices"));
+        List<String> unset = files.stream()
+                .flatMap(file -> file.text().unset().stream())
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        if (!unset.isEmpty()) {
+            remarks.assume("the templates' own defaults for " + LikeSummary.some(unset) + ", which no file sets");
+        }
 
         HonouredSettings filter = new HonouredSettings(files, remarks);
         Map<ConfiguredAgent, ClientSettings> clients = new LinkedHashMap<>();
@@ -92,7 +113,7 @@ public record DerivedCluster(
                 acl,
                 hasConnect(consuls),
                 isOn(nomads, "vault.enabled"),
-                new AgentProfiles(folder, profiles, List.copyOf(remarks.notes)));
+                new AgentProfiles(folder, profiles, List.copyOf(remarks.notes), withheld(nodes, filter, files)));
     }
 
     /** The larger one of both systems. */
@@ -145,10 +166,13 @@ public record DerivedCluster(
     }
 
     /** The name as a DNS label, which the certificates need. Clients keep their own datacenter. */
+    public static String label(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+|-+$", "");
+    }
+
     private static String label(String key, Optional<String> stated, String usual, Remarks remarks) {
         String name = stated.orElse(usual);
-        String label =
-                name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+|-+$", "");
+        String label = label(name);
         if (label.isEmpty()) {
             return usual;
         }
@@ -185,6 +209,17 @@ public record DerivedCluster(
         return nodes;
     }
 
+    private static Withheld withheld(
+            Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter, List<AgentFile> files) {
+        Map<String, Map<String, String>> values = new LinkedHashMap<>();
+        nodes.forEach(
+                (node, machine) -> machine.nomad().ifPresent(nomad -> values.put(node.name(), filter.withheld(nomad))));
+        Map<Agent, List<AgentSetting>> keys = new EnumMap<>(Agent.class);
+        files.forEach(file ->
+                keys.computeIfAbsent(file.agent(), any -> new ArrayList<>()).addAll(KeyCheck.doubtful(file)));
+        return new Withheld(values, keys);
+    }
+
     /** @param policy Consul's default one if the files have ACLs. Else {@code --acl} brings its own */
     private static List<Profile> profiles(
             Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter, Optional<String> policy) {
@@ -192,14 +227,21 @@ public record DerivedCluster(
         nodes.forEach((node, machine) -> machine.agents()
                 .forEach(agent ->
                         byAgent.computeIfAbsent(agent, any -> new ArrayList<>()).add(node)));
+        List<AgentSetting> domains = byAgent.keySet().stream()
+                .flatMap(user ->
+                        filter.of(user).values().filter(setting -> setting.key().matches("(alt_)?domain")))
+                .toList();
         List<Profile> profiles = new ArrayList<>();
         byAgent.forEach((user, its) -> {
-            List<AgentSetting> settings = new ArrayList<>(filter.of(user).all());
-            settings.removeIf(setting -> setting.isWithin("acl.default_policy"));
-            if (user.agent() == Agent.CONSUL && policy.isPresent()) {
-                settings.add(AgentSetting.of("acl.default_policy", AgentSetting.Form.TEXT, policy.get()));
+            List<AgentSetting> more = new ArrayList<>();
+            if (user.agent() == Agent.CONSUL) {
+                policy.ifPresent(word -> more.add(AgentSetting.of("acl.default_policy", AgentSetting.Form.TEXT, word)));
+                more.addAll(user.files().isEmpty() ? domains : List.of());
             }
-            profiles.add(new Profile(user.agent(), its, ConfigurationWriter.write(settings)));
+            List<CleanFile> files = filter.files(user).stream()
+                    .map(file -> file.without(setting -> setting.isWithin("acl.default_policy") && policy.isEmpty()))
+                    .toList();
+            profiles.add(Profile.of(user.agent(), its, files).with(more));
         });
         return profiles;
     }

@@ -61,18 +61,28 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
             return kinds;
         }
         String title = kinds.get(0).agent().title();
-        Optional<Integer> expected = agreed(kinds, key, remarks)
-                .filter(text -> text.matches("[1-9]\\d?"))
-                .map(Integer::valueOf);
+        Optional<Integer> expected = kinds.stream()
+                .flatMap(kind -> kind.settings().positive(key).stream())
+                .max(Comparator.naturalOrder());
+        if (kinds.stream()
+                        .flatMap(kind -> kind.settings().positive(key).stream())
+                        .distinct()
+                        .count()
+                > 1) {
+            remarks.assume("the largest " + key + " of " + title + "'s files, which differ");
+        }
         boolean isStated = expected.isPresent()
                 || kinds.size() > 1
                 || kinds.get(0).settings().isOn("bootstrap", false);
         int stated = isStated ? Math.max(expected.orElse(1), kinds.size()) : USUAL_COUNT;
         int count = Math.min(5, stated | 1);
         if (!isStated) {
-            remarks.assume(count + " " + title + " servers, since no file has bootstrap_expect");
+            remarks.assume(count + " " + title + " servers, since no file has a number in bootstrap_expect");
         } else if (count != stated) {
             remarks.assume(count + " " + title + " servers in place of " + stated + ", since Nonet launches 1, 3 or 5");
+        }
+        if (kinds.size() > 1 && kinds.size() < count) {
+            remarks.assume("the files of " + title + "'s " + kinds.size() + " kinds of server in turn");
         }
         return IntStream.range(0, count)
                 .mapToObj(i -> kinds.get(i % kinds.size()))
@@ -88,7 +98,7 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
                 && kinds.stream()
                         .allMatch(kind -> kind.settings().has("name")
                                 || kind.kind().toString().matches(".*(?<!dc)\\d]"));
-        if (kinds.isEmpty() || areMachines) {
+        if (kinds.isEmpty() || areMachines || kinds.stream().allMatch(ConfiguredAgent::isOfOneHost)) {
             return kinds;
         }
         int ofServers = (int) servers.stream().filter(ConfiguredAgent::isClient).count();

@@ -8,18 +8,18 @@ import io.nonet.topology.internal.Remarks.Obstacle;
 import io.nonet.topology.internal.SettingTable.Row;
 import io.nonet.topology.internal.SettingTable.Treatment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps those settings of the user's that may reach a node: the table must have the key, and the value must be of its type. */
 final class HonouredSettings {
-    private static final String MASK = "replaced-by-nonet";
-
     /** Older keys that an agent ignores or refuses beside the newer ones that Nonet sets. */
     private static final Map<String, String> RENAMED = Map.ofEntries(
             Map.entry("acl_default_policy", "acl.default_policy"),
@@ -46,6 +46,7 @@ final class HonouredSettings {
 
     private final Remarks remarks;
     private final Set<String> secrets;
+    private final Map<String, Map<String, Integer>> masked = new HashMap<>();
 
     HonouredSettings(List<AgentFile> files, Remarks remarks) {
         this.remarks = remarks;
@@ -61,51 +62,115 @@ final class HonouredSettings {
                 .collect(Collectors.toSet());
     }
 
-    /** Notes what becomes of each setting of an agent, and returns the honoured ones. */
+    /** The honoured settings that an agent runs with. */
     AgentSettings of(ConfiguredAgent user) {
-        Agent agent = user.agent();
-        AgentSettings settings = user.settings();
-        List<AgentSetting> honoured = new ArrayList<>();
-        for (AgentSetting written : settings.values().toList()) {
-            AgentSetting setting = renamed(written, settings);
-            Optional<Row> found = SettingTable.find(agent, setting);
-            if (found.isEmpty()) {
-                String key = setting.at(setting.path().stream()
-                                .takeWhile(name -> name.matches("[\\w.-]+") && !secrets.contains(name))
-                                .toList())
-                        .key();
-                remarks.notes.add(new Note(Outcome.LEFT_OUT, setting.place(), key, "unknown to Nonet"));
-                continue;
-            }
-            Row row = found.get();
-            if (row.treatment() == Treatment.REPLACED) {
-                remarks.notes.add(new Note(Outcome.REPLACED, setting.place(), row.nameOf(setting), row.detail()));
-            } else if (isMasked(setting)) {
-                remarks.notes.add(new Note(Outcome.REPLACED, setting.place(), setting.key(), "metadata"));
-                if (row.treatment() == Treatment.HONOURED) {
-                    honoured.add(setting.with(Form.TEXT, List.of(MASK)));
+        return Merge.of(
+                user.agent(), files(user).stream().map(CleanFile::settings).toList());
+    }
+
+    /** Notes what becomes of each setting of an agent, and returns its files with only the honoured ones, and one for what follows from all. */
+    List<CleanFile> files(ConfiguredAgent user) {
+        AgentSettings all = user.settings();
+        List<CleanFile> files = new ArrayList<>();
+        List<AgentSetting> last = new ArrayList<>();
+        for (AgentFile file : user.files()) {
+            List<AgentSetting> honoured = new ArrayList<>();
+            for (AgentSetting written : file.settings().all()) {
+                AgentSetting setting = renamed(written, all);
+                if (setting.form() != Form.BLOCK) {
+                    // Older options add up, while the configurations of a plugin replace each other.
+                    clean(user.agent(), setting, all)
+                            .ifPresent(
+                                    setting.isWithin("plugin") && !written.isWithin("plugin")
+                                            ? last::add
+                                            : honoured::add);
+                } else if (keepsBlock(user.agent(), setting, file)) {
+                    honoured.add(setting);
                 }
-            } else if (row.treatment() == Treatment.DERIVED) {
-                remarks.notes.add(new Note(Outcome.DERIVED, setting.place(), setting.key(), row.detail()));
-            } else {
-                typed(setting, row.detail()).ifPresent(valid -> {
-                    honoured.add(valid);
-                    remarks.notes.add(new Note(
-                            Outcome.HONOURED,
-                            valid.place(),
-                            valid.key(),
-                            ConfigurationWriter.value(valid),
-                            agent,
-                            row.versions()));
-                });
             }
+            files.add(new CleanFile(file.text().file(), honoured));
         }
-        if (agent == Agent.NOMAD) {
-            honoured.addAll(joins(settings));
-        } else if (!settings.isOn("connect.enabled", true)) {
-            honoured.add(AgentSetting.of("connect.enabled", Form.LITERAL, "false"));
+        if (user.agent() == Agent.NOMAD) {
+            last.addAll(joins(all));
+        } else if (!all.isOn("connect.enabled", true)) {
+            last.add(AgentSetting.of("connect.enabled", Form.LITERAL, "false"));
         }
-        return new AgentSettings(honoured);
+        files.add(new CleanFile(CleanFile.NONETS, last));
+        return files;
+    }
+
+    /** Such a block switches something on, or replaces an earlier one, whatever is left in it. */
+    private boolean keepsBlock(Agent agent, AgentSetting block, AgentFile file) {
+        Optional<Row> row = SettingTable.find(agent, block).filter(Row::isBlock);
+        if (row.isPresent() && AgentSettings.innermost(file.settings().all()).contains(block)) {
+            remarks.notes.add(new Note(
+                    Outcome.HONOURED,
+                    block.place(),
+                    block.key(),
+                    "{}",
+                    agent,
+                    row.get().versions()));
+        }
+        return row.isPresent() || block.key().matches("plugin\\.(docker|exec|raw_exec|java)\\.config");
+    }
+
+    private Optional<AgentSetting> clean(Agent agent, AgentSetting setting, AgentSettings all) {
+        Optional<Row> found = SettingTable.find(agent, setting).filter(row -> !row.isBlock());
+        if (found.isEmpty()) {
+            String key = setting.at(setting.path().stream()
+                            .takeWhile(name -> name.matches("[\\w.-]+") && !secrets.contains(name))
+                            .toList())
+                    .key();
+            note(Outcome.LEFT_OUT, setting, key, "unknown to Nonet");
+            return Optional.empty();
+        }
+        Row row = found.get();
+        if (row.treatment() == Treatment.REPLACED) {
+            note(Outcome.REPLACED, setting, Hole.shown(row.nameOf(setting)), row.detail());
+        } else if (UserBehaviour.isTooQuiet(setting)) {
+            note(Outcome.REPLACED, setting, setting.key(), "nonet");
+            remarks.assume("the log level INFO in place of a quieter one, since scenarios read the agents' logs");
+        } else if (isMasked(setting)) {
+            note(Outcome.REPLACED, setting, setting.key(), "metadata");
+            return Optional.of(setting.with(Form.TEXT, List.of(metadata(setting))))
+                    .filter(any -> row.treatment() == Treatment.HONOURED);
+        } else if (row.treatment() == Treatment.DERIVED) {
+            Optional<AgentSetting> counting =
+                    all.last(setting.key()).filter(other -> !other.text().equals(setting.text()));
+            note(
+                    counting.isPresent() ? Outcome.OVERRIDDEN : Outcome.DERIVED,
+                    setting,
+                    setting.key(),
+                    counting.map(other -> other.file()).orElse(row.detail()));
+        } else {
+            Optional<AgentSetting> valid = typed(setting, row.detail());
+            valid.ifPresent(one -> remarks.notes.add(new Note(
+                    Outcome.HONOURED, one.place(), one.key(), ConfigurationWriter.value(one), agent, row.versions())));
+            return valid;
+        }
+        return Optional.empty();
+    }
+
+    private void note(Outcome outcome, AgentSetting setting, String key, String detail) {
+        remarks.notes.add(new Note(outcome, setting.place(), key, detail));
+    }
+
+    /** The values that a client's files state and its node does not get, by their keys. A {@link Hole} stands for one that a template lacks. */
+    Map<String, String> withheld(ConfiguredAgent user) {
+        AgentSettings settings = user.settings();
+        Map<String, String> values = new TreeMap<>();
+        user.files().forEach(file -> file.open().stream()
+                .filter(key -> settings.text(key).isEmpty())
+                .forEach(key -> values.put(key, Hole.of(""))));
+        settings.values()
+                .filter(setting -> setting.isWithin("client.meta") && isMasked(setting))
+                .forEach(setting -> values.put(String.join(".", setting.path()), setting.text()));
+        return values;
+    }
+
+    /** Whether a key has a word such as {@code password}. */
+    static boolean namesASecret(String key) {
+        return SECRET_NAME.matcher(key).find();
     }
 
     /** The configuration of a plugin replaces all of its older options. */
@@ -141,18 +206,26 @@ final class HonouredSettings {
                         || secrets.stream().anyMatch(setting.text()::contains));
     }
 
-    /** The value of an entry of metadata, or a placeholder. */
+    /** The value of an entry of metadata, or a placeholder. Values that differ stay different. */
     String metadata(AgentSetting setting) {
-        return isMasked(setting) ? MASK : setting.text();
+        if (!isMasked(setting)) {
+            return setting.text();
+        }
+        Map<String, Integer> numbers = masked.computeIfAbsent(setting.key(), any -> new HashMap<>());
+        numbers.putIfAbsent(setting.text(), numbers.size() + 1);
+        return (Withheld.MASK + "-" + numbers.get(setting.text())).replaceFirst("-1$", "");
     }
 
     private Optional<AgentSetting> typed(AgentSetting setting, String type) {
         String text = setting.text();
-        if (text.isEmpty() && setting.form() == Form.TEXT && type.matches("bool|number|duration")) {
+        if (text.isEmpty()
+                && setting.form() == Form.TEXT
+                && (type.matches("bool|number|duration") || setting.key().endsWith("domain"))) {
             return Optional.empty();
         }
         boolean fits =
-                switch (type) {
+                switch (setting.key().matches("(alt_)?domain") ? "domain" : type) {
+                    case "domain" -> text.matches("([\\w-]{1,63}+\\.?){1,20}+");
                     case "bool" -> text.matches("(?i)true|false|[tf01]");
                     case "number" -> text.matches("-?\\d{1,19}(\\.\\d{1,19})?");
                     case "duration" -> text.matches("0|-?([\\d.]{1,19}(ns|us|µs|ms|s|m|h)){1,6}");

@@ -8,11 +8,16 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +36,7 @@ public final class LikeSummary {
         List<Note> notes = notes(topology);
         List<String> lines =
                 new ArrayList<>(List.of("like " + profiles.folder() + ": " + String.join("; ", shape(topology))));
+        lines.addAll(files(topology, profiles));
         List<String> honoured = texts(notes, Outcome.HONOURED, Note::key);
         lines.add("honoured: " + (honoured.isEmpty() ? "" : some(honoured) + ", and otherwise ")
                 + "the vendors' defaults; Raft multiplier "
@@ -58,8 +64,42 @@ public final class LikeSummary {
                                 notes,
                                 Outcome.LEFT_OUT,
                                 note -> note.key() + " (" + note.place() + ", " + note.detail() + ")")));
-        add(lines, "skipped: ", some(texts(notes, Outcome.SKIPPED, Note::place)));
-        add(lines, "assumed: ", String.join("; ", texts(notes, Outcome.ASSUMED, Note::detail)));
+        add(
+                lines,
+                "skipped: ",
+                some(texts(
+                        notes.stream()
+                                .sorted(Comparator.comparing(
+                                        note -> note.detail().equals(AgentFiles.FOREIGN)))
+                                .toList(),
+                        Outcome.SKIPPED,
+                        note -> note.place()
+                                + (note.detail().equals(AgentFiles.FOREIGN) ? "" : " (" + note.detail() + ")"))));
+        Map<Boolean, List<Note>> byPlace = notes.stream()
+                .collect(Collectors.partitioningBy(note -> note.place().isEmpty()));
+        add(
+                lines,
+                "assumed: ",
+                String.join("; ", texts(byPlace.getOrDefault(true, List.of()), Outcome.ASSUMED, Note::detail)));
+        add(
+                lines,
+                "warning: these look like placeholders, so Nonet assumes the defaults (--like-var NAME=VALUE fills them in): ",
+                String.join(
+                        ", ",
+                        texts(
+                                byPlace.getOrDefault(false, List.of()),
+                                Outcome.ASSUMED,
+                                note -> (note.detail() + " in " + note.key()).replaceFirst("^ in ", "") + " ("
+                                        + note.place() + ")")));
+        add(
+                lines,
+                "warning: these lines have no effect, by the way in which the agent merges its files: ",
+                String.join(
+                        ", ",
+                        texts(
+                                notes,
+                                Outcome.OVERRIDDEN,
+                                note -> note.key() + " (" + note.place() + ", " + note.detail() + " decides)")));
         if (topology.nomadClients().stream()
                 .map(NodeSpec::client)
                 .anyMatch(
@@ -80,39 +120,119 @@ public final class LikeSummary {
     public static List<String> listing(Topology topology) {
         List<String> lines = new ArrayList<>();
         notes(topology).stream()
-                .filter(note -> note.outcome() != Outcome.ASSUMED)
-                .collect(Collectors.groupingBy(
-                        note -> note.place().replaceFirst(":\\d+$", ""), TreeMap::new, Collectors.toList()))
+                .filter(note -> !note.place().isEmpty())
+                .collect(Collectors.groupingBy(LikeSummary::fileOf, TreeMap::new, Collectors.toList()))
                 .forEach((file, notes) -> {
                     lines.add(file);
-                    notes.forEach(note -> lines.add("%5s  %-8s  %s"
-                            .formatted(
-                                    note.place().substring(file.length()).replace(":", ""),
-                                    note.outcome()
-                                            .name()
-                                            .toLowerCase(Locale.ROOT)
-                                            .replace('_', ' '),
-                                    (note.key()
-                                                    + (note.outcome() == Outcome.HONOURED
-                                                            ? " = " + note.detail()
-                                                            : " (" + note.detail() + ")"))
-                                            .strip())));
+                    notes.stream()
+                            .sorted(Comparator.comparing(
+                                            (Note note) -> note.place().length())
+                                    .thenComparing(Note::place))
+                            .forEach(note -> lines.add("%5s  %-8s  %s"
+                                    .formatted(
+                                            note.place()
+                                                    .substring(file.length())
+                                                    .replace(":", ""),
+                                            note.outcome()
+                                                    .name()
+                                                    .toLowerCase(Locale.ROOT)
+                                                    .replace('_', ' '),
+                                            (note.key()
+                                                            + (note.outcome() == Outcome.HONOURED
+                                                                    ? " = " + note.detail()
+                                                                    : " (" + note.detail() + ")"))
+                                                    .strip())));
                 });
         return lines.stream().map(LikeSummary::printable).toList();
     }
 
+    /** Nothing is honoured that no agent of this topology runs with. */
     private static List<Note> notes(Topology topology) {
-        return topology.like().stream()
-                .flatMap(profiles -> profiles.notes().stream())
-                .map(note -> topology.nodes(note.agent()).stream().allMatch(node -> note.versions()
-                                .contains(topology.versions(node).of(note.agent())))
-                        ? note
-                        : new Note(
-                                Outcome.LEFT_OUT,
-                                note.place(),
-                                note.key(),
-                                "needs " + note.agent().title() + " "
-                                        + note.versions().text()))
+        if (topology.like().isEmpty()) {
+            return List.of();
+        }
+        AgentProfiles profiles = topology.like().get();
+        Map<Agent, List<AgentSettings>> running = new EnumMap<>(Agent.class);
+        Map<Agent, List<AgentSetting>> given = new EnumMap<>(Agent.class);
+        for (Agent agent : Agent.values()) {
+            running.put(
+                    agent,
+                    topology.nodes(agent).stream()
+                            .map(node -> profiles.settings(agent, node))
+                            .toList());
+            given.put(
+                    agent,
+                    topology.nodes(agent).stream()
+                            .flatMap(node -> profiles.files(agent, node).stream())
+                            .flatMap(file -> file.settings().stream())
+                            .toList());
+        }
+        Set<String> used = profiles.notes().stream()
+                .filter(note -> note.outcome() != Outcome.SKIPPED)
+                .map(LikeSummary::fileOf)
+                .collect(Collectors.toSet());
+        return profiles.notes().stream()
+                .filter(note -> note.outcome() != Outcome.SKIPPED || !used.contains(note.place()))
+                .map(note -> note.outcome() == Outcome.HONOURED && !note.place().equals(profiles.folder())
+                        ? onNodes(
+                                note,
+                                topology,
+                                given.getOrDefault(note.agent(), List.of()),
+                                running.getOrDefault(note.agent(), List.of()))
+                        : note)
+                .toList();
+    }
+
+    private static Note onNodes(Note note, Topology topology, List<AgentSetting> given, List<AgentSettings> running) {
+        if (!topology.nodes(note.agent()).stream().allMatch(node -> note.versions()
+                .contains(topology.versions(node).of(note.agent())))) {
+            return new Note(
+                    Outcome.LEFT_OUT,
+                    note.place(),
+                    note.key(),
+                    "needs " + note.agent().title() + " " + note.versions().text());
+        }
+        Predicate<AgentSetting> isIt = setting -> setting.key().equals(note.key())
+                && List.of(fileOf(note), CleanFile.NONETS).contains(setting.file());
+        if (given.stream().noneMatch(isIt)) {
+            return new Note(Outcome.LEFT_OUT, note.place(), note.key(), "no node has it");
+        }
+        List<AgentSetting> counting = running.stream()
+                .flatMap(settings -> settings.last(note.key()).stream())
+                .toList();
+        boolean holds = note.detail().equals("{}")
+                || counting.stream()
+                        .anyMatch(setting -> setting.form() == AgentSetting.Form.LIST
+                                ? isIt.test(setting) || note.agent() == Agent.CONSUL
+                                : ConfigurationWriter.value(setting).equals(note.detail()));
+        return holds
+                ? note
+                : new Note(
+                        Outcome.OVERRIDDEN,
+                        note.place(),
+                        note.key(),
+                        counting.stream().map(AgentSetting::file).findFirst().orElse("a later file"));
+    }
+
+    private static String fileOf(Note note) {
+        return note.place().replaceFirst(":\\d+$", "");
+    }
+
+    /** One line for the nodes that get the same files. */
+    private static List<String> files(Topology topology, AgentProfiles profiles) {
+        Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
+        for (NodeSpec node : topology.nodes()) {
+            List<String> files = Stream.of(Agent.values())
+                    .flatMap(agent -> profiles.files(agent, node).stream())
+                    .map(CleanFile::name)
+                    .filter(name -> !name.equals(CleanFile.NONETS))
+                    .distinct()
+                    .toList();
+            nodes.computeIfAbsent(files, any -> new ArrayList<>()).add(node.name());
+        }
+        nodes.remove(List.of());
+        return nodes.entrySet().stream()
+                .map(alike -> "files of " + some(alike.getValue()) + ": " + String.join(", ", alike.getKey()))
                 .toList();
     }
 
@@ -150,7 +270,7 @@ public final class LikeSummary {
                 .toList();
     }
 
-    private static String some(List<String> names) {
+    static String some(List<String> names) {
         return names.size() <= MOST_NAMED
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, MOST_NAMED - 1)) + " and " + (names.size() - MOST_NAMED + 1)
@@ -163,7 +283,7 @@ public final class LikeSummary {
         }
     }
 
-    private static String printable(String text) {
+    static String printable(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
     }
 }

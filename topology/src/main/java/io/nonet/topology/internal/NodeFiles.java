@@ -100,7 +100,14 @@ public final class NodeFiles {
         return files.files;
     }
 
-    /** The file with the user's behaviour, which an agent reads right after Nonet's. */
+    /** One of the user's files with only its behaviour. An agent reads these in their order, right after Nonet's own. */
+    static String behaviour(Agent agent, int number, String name) {
+        String plain =
+                name.replaceFirst("(?s).*/", "").replaceFirst("(?s)\\..*", "").replaceAll("[^\\w-]", "_");
+        return "/etc/%1$s.d/%1$s.production.%2$03d-%3$.40s.hcl".formatted(agent.label(), number, plain);
+    }
+
+    /** The file after those, with what Nonet needs of the blocks that they would replace, such as the drivers'. */
     public static String behaviour(Agent agent) {
         return "/etc/%1$s.d/%1$s.production.hcl".formatted(agent.label());
     }

@@ -5,18 +5,30 @@ import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Collects what there is to say about a folder of agent files, so that one message has all of its problems. Not thread-safe. */
-final class Remarks {
+public final class Remarks {
     final Set<Note> notes = new LinkedHashSet<>();
     private final Map<Obstacle, Set<String>> problems = new EnumMap<>(Obstacle.class);
 
-    enum Obstacle {
-        TEMPLATE("These places are templates. Render them, or copy the files from a machine."),
+    /** The keys that need each missing variable, each with its first place. */
+    private final Map<String, Map<String, String>> questions = new TreeMap<>();
+
+    /** Why no cluster can be made, with what to do. */
+    public enum Obstacle {
+        CLUSTERS("Each of these holds a cluster of its own. Choose one:"),
+        INVENTORIES("Each of these inventories has a cluster of its own. Choose one:"),
+        VALUES(
+                "These variables have no value, and Nonet guesses no timer, permission or role. Give each with --like-var NAME=VALUE, or in like-vars of nonet.yaml."
+                        + "\nIf one differs between machines, name each kind: --like-var server:NAME=VALUE --like-var client:NAME=VALUE."),
+        TEMPLATE("Nonet cannot compute these places of templates. Render them, or copy the files from a machine."),
         INVALID("An agent would refuse these places. Correct them."),
         ROLES(
                 "The roles are ambiguous. Keep the files of one cluster, and give each kind of machine a folder with its consul.d and nomad.d.");
@@ -28,29 +40,53 @@ final class Remarks {
         }
     }
 
-    void assume(String what) {
+    /** Notes a setting that gets its default since these variables have no value. */
+    void assumeDefault(String place, String key, Set<String> names) {
+        notes.add(new Note(
+                Outcome.ASSUMED,
+                place,
+                key,
+                names.stream().filter(name -> !name.isEmpty()).collect(Collectors.joining(", "))));
+    }
+
+    /** Notes a variable that the user has to give. */
+    void ask(String name, String place, String key) {
+        questions.computeIfAbsent(name, any -> new LinkedHashMap<>()).putIfAbsent(key, place);
+    }
+
+    public void assume(String what) {
         notes.add(new Note(Outcome.ASSUMED, "", "", what));
     }
 
-    void skip(String file, String why) {
+    public void skip(String file, String why) {
         notes.add(new Note(Outcome.SKIPPED, file, "", why));
     }
 
-    void refuse(Obstacle obstacle, String placeAndProblem) {
+    public void refuse(Obstacle obstacle, String placeAndProblem) {
         problems.computeIfAbsent(obstacle, any -> new LinkedHashSet<>()).add(placeAndProblem);
     }
 
     void requireNoProblem(String folder) {
+        questions.forEach((name, keys) -> refuse(
+                Obstacle.VALUES,
+                LikeSummary.printable(name + ": "
+                        + LikeSummary.some(keys.entrySet().stream()
+                                .map(key -> key.getKey() + " (" + key.getValue() + ")")
+                                .toList()))));
+        // What is wrong in a cluster that the user does not choose is of no interest.
+        if (problems.containsKey(Obstacle.CLUSTERS) || problems.containsKey(Obstacle.INVENTORIES)) {
+            problems.keySet().retainAll(Set.of(Obstacle.CLUSTERS, Obstacle.INVENTORIES));
+        }
         List<String> lines = new ArrayList<>();
         problems.forEach((obstacle, places) -> {
-            lines.add(obstacle.remedy);
+            lines.addAll(obstacle.remedy.lines().toList());
             places.forEach(place -> lines.add("  " + place));
         });
         if (!lines.isEmpty()) {
             throw new TopologyException(
                             folder,
                             "the agents' files of one cluster",
-                            lines.get(1).strip())
+                            problems.values().iterator().next().iterator().next())
                     .saying("Nonet cannot make a cluster of these files.", lines);
         }
     }

@@ -7,11 +7,13 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The resolver of a client's tasks: dnsmasq, which asks the node's Consul agent for names under {@code consul}, and the machine's own
+ * The resolver of a client's tasks: dnsmasq, which asks the node's Consul agent for names in its domains, and the machine's own
  * resolver for all others. So those still resolve while Consul is down.
  *
  * <p>Nothing listens on port 53, which stays free for tasks: the packet filter redirects the queries.
@@ -64,17 +66,35 @@ final class Resolver implements Component {
                 # The host's engine may pass queries on to this address, from inside the node. They must not come back here.
                 ! grep -q 'ExtServers.*[[ ]%s[] ]' /etc/nonet/resolv.conf || nft insert rule ip nonet_dns from_node ip daddr %<s th dport 53 return
                 exec dnsmasq --keep-in-foreground --log-facility=- --conf-file=/dev/null --pid-file= --user=nobody --no-hosts \\
-                    --cache-size=0 --bind-interfaces --listen-address=%s --port=%d %s --server=/consul/%s
+                    --cache-size=0 --bind-interfaces --listen-address=%s --port=%d %s %s
                 """.formatted(
                         ENGINE_GATEWAY,
                         DOCKER_HOST,
                         files.address(),
                         PORT,
                         otherNames(files),
-                        hasConsul ? "127.0.0.1#" + Port.CONSUL_DNS.number() : ""));
+                        domains(files.topology).stream()
+                                .map(domain -> "--server=/" + domain + "/"
+                                        + (hasConsul ? "127.0.0.1#" + Port.CONSUL_DNS.number() : ""))
+                                .collect(Collectors.joining(" "))));
     }
 
-    /** The options for names outside of {@code consul}. Offline, only those of the nodes exist. */
+    /** Those of Consul, also in the user's files. No name in them is asked for outside, where it could lead to the real cluster. */
+    static List<String> domains(Topology topology) {
+        Stream<AgentSetting> ofProfiles = topology.like().stream()
+                .flatMap(like -> like.profiles().stream())
+                .flatMap(profile -> profile.files().stream())
+                .flatMap(file -> file.settings().stream());
+        Stream<AgentSetting> ofFiles = topology.configuration().stream()
+                .flatMap(file -> ConfigurationReader.read(file.name(), file.text()).stream());
+        Stream<String> own = Stream.concat(ofProfiles, ofFiles)
+                .filter(setting ->
+                        setting.key().matches("(alt_)?domain") && setting.text().matches("\\w[\\w.-]*"))
+                .map(setting -> setting.text().toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""));
+        return Stream.concat(Stream.of("consul"), own).distinct().toList();
+    }
+
+    /** The options for names outside of those. Offline, only those of the nodes exist. */
     private static String otherNames(NodeFiles files) {
         if (!files.topology.offline()) {
             return "--resolv-file=/etc/nonet/resolv.conf";

@@ -36,6 +36,7 @@ public final class SettingTable {
      *
      * @param detail a key of the topology file if it is derived, a topic if it is replaced, and a type if it is honoured
      * @param isRefused whether a file that agents read unchanged may not have it
+     * @param mayBeAssumed whether it only sizes, names or reports, so that it gets its default if a template lacks its value
      */
     record Row(
             Agent agent,
@@ -44,6 +45,7 @@ public final class SettingTable {
             Treatment treatment,
             String detail,
             boolean isRefused,
+            boolean mayBeAssumed,
             VersionRange versions) {
         /** The key with the labels that a setting has for its stars. What is below it may be the site's. */
         String nameOf(AgentSetting setting) {
@@ -53,6 +55,11 @@ public final class SettingTable {
                     .orElseThrow()
                     .group()
                     .replace(BETWEEN, ".");
+        }
+
+        /** Whether the block counts even without keys. */
+        boolean isBlock() {
+            return detail.equals("block");
         }
 
         boolean isExactly(AgentSetting setting) {
@@ -89,9 +96,10 @@ public final class SettingTable {
                 Agent.valueOf(columns[0].toUpperCase(Locale.ROOT)),
                 columns[1],
                 Pattern.compile(pattern, Pattern.CASE_INSENSITIVE),
-                Treatment.valueOf(columns[2].replace("!", "").toUpperCase(Locale.ROOT)),
+                Treatment.valueOf(columns[2].replaceAll("[!?]", "").toUpperCase(Locale.ROOT)),
                 columns[3],
-                columns[2].endsWith("!"),
+                columns[2].contains("!"),
+                columns[2].contains("?"),
                 new VersionRange(versions));
     }
 
@@ -147,7 +155,10 @@ public final class SettingTable {
         return switch (row.treatment()) {
             case DERIVED -> "follows from " + row.detail() + " in the topology file";
             case REPLACED -> "belongs to Nonet's cluster (" + row.detail() + ")";
-            case HONOURED -> "would lock Nonet out; use --acl";
+            case HONOURED ->
+                row.key().equals("domain")
+                        ? "is in the names of Nonet's certificates"
+                        : "would lock Nonet out; use --acl";
         };
     }
 }

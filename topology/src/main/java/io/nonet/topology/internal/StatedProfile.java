@@ -42,8 +42,9 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
             for (Agent agent : topology.agents()) {
                 Map<String, List<String>> bySettings = new LinkedHashMap<>();
                 for (NodeSpec node : topology.nodes(agent)) {
-                    String settings =
-                            ConfigurationWriter.write(like.settings(agent, node).all());
+                    String settings = CleanFile.write(like.files(agent, node).stream()
+                            .filter(file -> !file.settings().isEmpty())
+                            .toList());
                     bySettings
                             .computeIfAbsent(settings, any -> new ArrayList<>())
                             .add(node.name());
@@ -62,12 +63,16 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
             Profile found = new Profile(
                     profile.agent, profile.nodes.stream().map(topology::node).toList(), profile.settings);
             profiles.add(found);
-            new AgentSettings(found.settings())
+            new AgentSettings(ConfigurationReader.read(file, profile.settings))
                     .values()
                     .forEach(setting -> notes.add(new AgentProfiles.Note(
                             AgentProfiles.Outcome.HONOURED, file, setting.key(), ConfigurationWriter.value(setting))));
         }
-        AgentProfiles like = new AgentProfiles(file, profiles, notes);
+        return with(new AgentProfiles(file, profiles, notes), topology, topology.nodes());
+    }
+
+    /** The same topology with these agents and nodes. */
+    static Topology with(AgentProfiles like, Topology topology, List<NodeSpec> nodes) {
         int raftMultiplier = topology.agents().stream()
                 .flatMapToInt(agent ->
                         topology.nodes(agent.servers()).stream().mapToInt(server -> like.raftMultiplier(agent, server)))
@@ -78,7 +83,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
                 topology.datacenter(),
                 topology.region(),
                 topology.subnet(),
-                topology.nodes(),
+                nodes,
                 topology.versions(),
                 raftMultiplier,
                 topology.drivers(),

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /** Gives the agents of a node the behaviour of the user's, and the vendor's defaults in place of Nonet's. */
 final class UserBehaviour {
@@ -32,33 +32,72 @@ final class UserBehaviour {
             }
         }
         String version = files.topology.versions(files.node).of(agent);
-        List<AgentSetting> settings = own.values()
-                .filter(setting -> SettingTable.find(agent, setting)
-                        .filter(row -> row.versions().contains(version))
-                        .isPresent())
-                .collect(Collectors.toCollection(ArrayList::new));
+        Predicate<AgentSetting> staysAway = setting -> isTooQuiet(setting)
+                || SettingTable.find(agent, setting)
+                        .filter(row -> row.versions().contains(version)
+                                && row.isBlock() == (setting.form() == AgentSetting.Form.BLOCK))
+                        .isEmpty()
+                || setting.key().matches("client\\.(servers|host_network\\..*)|.*\\.retry_join")
+                || (setting.isWithin("connect.enabled") && files.topology.connect());
+        List<AgentSetting> last = new ArrayList<>();
+        int number = 0;
+        for (CleanFile file : profiles.files(agent, files.node)) {
+            List<AgentSetting> settings = file.without(staysAway).settings();
+            if (file.name().equals(CleanFile.NONETS)) {
+                last.addAll(settings);
+            } else {
+                files.file(
+                        NodeFiles.behaviour(agent, ++number, file.name()),
+                        "# From " + file.name() + "\n" + ConfigurationWriter.write(settings),
+                        NodeFiles.SECRET);
+            }
+        }
         if (agent == Agent.NOMAD) {
             joinAsTheUser(files, config, own);
-            settings.removeIf(setting ->
-                    setting.isWithin("client.servers") || setting.key().endsWith(".retry_join"));
-            // A later file replaces these as a whole, so the user's must have ours, too.
+            // A later file replaces these as a whole, so the last one has the user's and ours.
             config.remove("plugin");
-            ours.values().filter(setting -> isNeededByPlugin(setting, own)).forEach(settings::add);
+            own.values()
+                    .filter(setting -> setting.isWithin("plugin"))
+                    .filter(staysAway.negate())
+                    .forEach(last::add);
+            ours.values().filter(setting -> isNeededByPlugin(setting, own)).forEach(last::add);
             own.text(RESERVED_PORTS)
                     .filter(ports -> !ports.isBlank())
-                    .ifPresent(ports -> settings.add(AgentSetting.of(
+                    .ifPresent(ports -> last.add(AgentSetting.of(
                             RESERVED_PORTS,
                             AgentSetting.Form.TEXT,
                             ports + "," + ours.text(RESERVED_PORTS).orElseThrow())));
-        } else if (files.topology.connect()) {
-            settings.removeIf(setting -> setting.isWithin("connect.enabled"));
+            // Nomad would take the same name in another file for a second network.
+            own.values()
+                    .filter(setting -> setting.isWithin("client.host_network"))
+                    .forEach(setting -> {
+                        if (config.path("client")
+                                        .path("host_network")
+                                        .path(setting.path().get(2))
+                                instanceof ObjectNode network) {
+                            network.put("reserved_ports", setting.text());
+                        }
+                    });
         } else {
-            config.remove("connect");
+            if (!files.topology.connect()) {
+                config.remove("connect");
+            }
+            if (!own.has("alt_domain")
+                    && own.text("domain")
+                            .filter(domain -> !domain.matches("(?i)consul\\.?"))
+                            .isPresent()) {
+                // Nonet's own jobs and checks ask for such names.
+                last.add(AgentSetting.of("alt_domain", AgentSetting.Form.TEXT, "consul"));
+            }
         }
-        if (!settings.isEmpty()) {
+        if (!last.isEmpty()) {
+            files.file(NodeFiles.behaviour(agent), ConfigurationWriter.write(last), NodeFiles.SECRET);
+        }
+    }
 
-            files.file(NodeFiles.behaviour(agent), ConfigurationWriter.write(settings), NodeFiles.SECRET);
-        }
+    /** Scenarios read from the logs who leads. */
+    static boolean isTooQuiet(AgentSetting setting) {
+        return setting.key().equals("log_level") && setting.text().matches("(?i)warn(ing)?|err(or)?|off");
     }
 
     private static boolean isNeededByPlugin(AgentSetting ours, AgentSettings own) {

@@ -58,7 +58,7 @@ class DerivedClusterTest {
                 "core/etc/nomad.d/nomad.hcl",
                 SERVER,
                 "edge/etc/consul.d/consul.hcl",
-                "log_level = \"WARN\"",
+                "log_level = \"DEBUG\"",
                 "edge/etc/nomad.d/nomad.hcl",
                 CLIENT + "datacenter = \"East_1\"",
                 "edge/etc/nomad.d/raw.hcl",
@@ -75,7 +75,7 @@ class DerivedClusterTest {
         assertThat(db.client().pool()).contains("db");
         assertThat(db.client().hostVolumes()).containsExactly(new HostVolume("Data", "/srv/volumes/Data", true));
         assertThat(AgentSettings.of(topology, edge, Agent.CONSUL).text("log_level"))
-                .contains("WARN");
+                .contains("DEBUG");
         assertThat(AgentSettings.of(topology, db, Agent.CONSUL).text("log_level"))
                 .isEmpty();
     }
@@ -111,9 +111,9 @@ class DerivedClusterTest {
     void namesAllAmbiguousPlacesAtOnce() {
         assertThatThrownBy(() -> like(
                         "a/nomad.d/x.hcl",
-                        SERVER,
+                        "\n\nregion = \"eu\"\n" + SERVER,
                         "b/nomad.d/x.hcl",
-                        SERVER.replace('3', '5'),
+                        "\n\nregion = \"us\"\n" + SERVER,
                         "c/nomad.d/x.hcl",
                         "data_dir = \"/d\"",
                         "a/consul.d/x.hcl",
@@ -132,12 +132,12 @@ class DerivedClusterTest {
     void namesAllPlacesOfTemplatesAtOnce() {
         assertThatThrownBy(() -> like(
                         "nomad.hcl",
-                        "datacenter = \"${dc}\"\n# {{ no }}\nbind_addr = \"{{ GetPrivateIP }}\"\nregion = \"__R__\"\n"
+                        "datacenter = \"${dc}\"\n# {{ no }}\nbind_addr = \"{{ GetPrivateIP }}\"\nleave_on_interrupt = \"__R__\"\n"
                                 + SERVER,
                         "consul.hcl.j2",
                         "encrypt = \"SECRET\"\nserver = {{ is_server }}"))
-                .hasMessageContainingAll("nomad.hcl:1, 4", "consul.hcl.j2:2")
-                .hasMessageNotContaining("SECRET");
+                .hasMessageContainingAll("nomad.hcl:4", "consul.hcl.j2:2")
+                .hasMessageNotContainingAny("SECRET", "nomad.hcl:1");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Withheld;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +93,7 @@ public final class ClientProperties {
                         .anyMatch(client -> client.client().meta().containsKey(property));
     }
 
-    /** The job, asking the clients' {@code meta} for the properties that it has. */
+    /** The job, asking the clients' {@code meta} for the properties that it has. Of a masked value it only asks whether it is set. */
     public static JobSpec redirect(JobSpec spec, Topology topology) {
         JobEditor editor = new JobEditor(spec);
         for (GroupBlock group : JobModel.of(spec).groups()) {
@@ -104,10 +105,28 @@ public final class ClientProperties {
                         redirected(rule.right(), topology)
                                 .ifPresent(target -> editor.at(rule.origin()).put("RTarget", target));
                     });
+            rules.constraints().stream()
+                    .filter(rule -> !rule.operator().startsWith("distinct_")
+                            && Constraint.of(rule)
+                                    .property()
+                                    .filter(property -> isMasked(topology, property))
+                                    .isPresent())
+                    .filter(rule -> Constraint.propertyIn(rule.left()).isPresent()
+                            && !Constraint.of(rule).holds(Optional.of(Withheld.MASK)))
+                    .forEach(rule ->
+                            editor.at(rule.origin()).put("Operand", "is_set").put("RTarget", ""));
             rules.spreads().forEach(spread -> redirected(spread.attribute(), topology)
                     .ifPresent(target -> editor.at(spread.origin()).put("Attribute", target)));
         }
         return editor.spec();
+    }
+
+    /** Whether the clients that have an entry of metadata have a placeholder in place of the user's value. */
+    private static boolean isMasked(Topology topology, String property) {
+        List<String> values = topology.nomadClients().stream()
+                .flatMap(client -> Stream.ofNullable(client.client().meta().get(property.replaceFirst("^meta\\.", ""))))
+                .toList();
+        return !values.isEmpty() && values.stream().allMatch(value -> value.startsWith(Withheld.MASK));
     }
 
     private static Optional<String> redirected(String target, Topology topology) {

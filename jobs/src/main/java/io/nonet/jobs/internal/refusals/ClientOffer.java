@@ -14,6 +14,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.Withheld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,14 +103,14 @@ public final class ClientOffer {
                                     ? "they have that driver"
                                     : "that driver " + whyOff(driver.get().label()));
         }
-        String key =
-                switch (property) {
-                    case ClientProperties.DATACENTER -> "datacenter";
-                    case ClientProperties.CLASS -> "client.node_class";
-                    case ClientProperties.POOL -> "client.node_pool";
-                    default -> SWITCHED.getOrDefault(property, "client." + property);
-                };
+        String key = keyOf(property);
         Optional<String> value = settings.text(key).or(() -> ClientProperties.usual(property));
+        if (value.filter(text -> text.startsWith(Withheld.MASK)).isPresent()) {
+            // A running cluster no longer has the stated value.
+            Optional<String> stated = Optional.ofNullable(
+                    topology.like().orElseThrow().withheld(client).get(key));
+            return stated.filter(any -> !constraint.holds(stated)).map(any -> "their " + key + " has another value");
+        }
         Optional<String> announced = value;
         if (SWITCHED.containsKey(property)) {
             announced = value.filter("true"::equals);
@@ -119,6 +120,16 @@ public final class ClientOffer {
         return constraint.holds(announced)
                 ? Optional.empty()
                 : Optional.of("their " + key + " is " + value.orElse("not set"));
+    }
+
+    /** The agent's setting behind a property, such as {@code client.meta.rack}. */
+    public static String keyOf(String property) {
+        return switch (property) {
+            case ClientProperties.DATACENTER -> "datacenter";
+            case ClientProperties.CLASS -> "client.node_class";
+            case ClientProperties.POOL -> "client.node_pool";
+            default -> SWITCHED.getOrDefault(property, "client." + property);
+        };
     }
 
     /** Whether a machine has any other driver than Nonet's own is not in its files. */

@@ -13,6 +13,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.DerivedCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -72,8 +73,8 @@ public final class Refusals {
 
     private List<Objection> ofServers() {
         List<Objection> found = new ArrayList<>();
-        // Nomad takes global in a job for the agent's own region.
-        if (!List.of("", "global", topology.region()).contains(job.region())) {
+        // Nomad takes global in a job for the agent's own region. The cluster has its name as a DNS label.
+        if (!List.of("", "global", topology.region()).contains(DerivedCluster.label(job.region()))) {
             found.add(new Objection(
                     job.origin(),
                     "the job is for the region " + job.region() + ", and their region is " + topology.region()));

@@ -17,6 +17,7 @@ import io.nonet.topology.internal.LinuxCapabilities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -73,9 +74,8 @@ final class TaskRules {
     }
 
     private void check(TemplateBlock template) {
-        List<String> denied = settings.list(DENIED_FUNCTIONS)
-                .or(() -> settings.list("client.template.function_blacklist"))
-                .orElseGet(this::deniedByDefault);
+        // Nomad still reads function_blacklist, and does not use it.
+        List<String> denied = settings.list(DENIED_FUNCTIONS).orElseGet(this::deniedByDefault);
         TemplateSyntax syntax = template.content().get().syntax();
         syntax.functions().stream()
                 .filter(denied::contains)
@@ -112,7 +112,7 @@ final class TaskRules {
             require(PRIVILEGED, driver.origin(), "is privileged");
         }
         requireAmong(DOCKER + "allow_runtimes", List.of("runc", "nvidia"), "runtime");
-        if (VersionFacts.GUARDS_HOST_NAMESPACES.holdsOn(topology, client)) {
+        if (VersionFacts.GUARDS_HOST_NAMESPACES.holdsOn(topology, client) && !settings.isOn(PRIVILEGED, false)) {
             driver.namespaceModes()
                     .keySet()
                     .forEach(kind -> requireAmong(DOCKER + "allowed_modes." + kind, List.of(), kind + "_mode"));
@@ -155,7 +155,9 @@ final class TaskRules {
         String value = text(driver.origin(), option);
         if (!value.isEmpty()
                 && !value.contains("${")
-                && !settings.list(key).orElse(byDefault).contains(value)) {
+                && settings.list(key).orElse(byDefault).stream()
+                        .noneMatch(
+                                allowed -> value.matches(Pattern.quote(allowed).replace("*", "\\E.*\\Q")))) {
             object(driver.origin(), "has the " + option + " " + value + ", which is not in their " + key);
         }
     }

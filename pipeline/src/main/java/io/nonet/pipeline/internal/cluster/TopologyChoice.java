@@ -8,6 +8,7 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONNECT;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONSUL;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.LAYOUT;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.LIKE;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.LIKE_VAR;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NOMAD;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONFIG;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONSUL;
@@ -141,7 +142,7 @@ public final class TopologyChoice {
 
     /** The options that choose nodes and settings, as words of a command line. */
     public List<String> shapeWords() {
-        return wordsOf(LIKE, LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, CONNECT, CLIENT_DISKS, VAULT);
+        return wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, CONNECT, CLIENT_DISKS, VAULT);
     }
 
     /** Those that choose nodes. */
@@ -342,15 +343,33 @@ public final class TopologyChoice {
 
     private Optional<ReadFile> read() {
         if (!isRead) {
-            derived = settings.path(LIKE)
-                    .map(folder -> AgentFolder.read(host.folder().resolve(folder), folder.toString()));
             file = readFile();
+            if (file.isEmpty()) {
+                derived = derive(List.of());
+            }
+            if (settings.has(LIKE_VAR)
+                    && file.map(ReadFile::topology)
+                            .or(() -> derived)
+                            .flatMap(Topology::like)
+                            .isEmpty()) {
+                throw LIKE_VAR.wrong("expected with --like");
+            }
             if (ownVault().isEmpty() || Stream.of(Agent.values()).anyMatch(this::hasOwnProgram)) {
                 own = binaries.map(folder -> buildOwnImage(Path.of(folder)));
             }
             isRead = true;
         }
         return file;
+    }
+
+    /** @param inFile values for templates, over which those of the options win */
+    private Optional<Topology> derive(List<String> inFile) {
+        return settings.path(LIKE)
+                .map(folder -> AgentFolder.read(host.folder().resolve(folder), folder.toString(), likeVars(inFile)));
+    }
+
+    private List<String> likeVars(List<String> inFile) {
+        return Stream.concat(inFile.stream(), settings.texts(LIKE_VAR).stream()).toList();
     }
 
     private Optional<ReadFile> readFile() {
@@ -364,7 +383,9 @@ public final class TopologyChoice {
         if (lender.isPresent()) {
             return lender.get()
                     .read()
-                    .map(found -> derived.isEmpty() ? found : parse(found.path(), found.name(), found.isChosen()));
+                    .map(found -> !settings.has(LIKE) && !settings.has(LIKE_VAR)
+                            ? found
+                            : parse(found.path(), found.name(), found.isChosen()));
         }
         List<Path> found = settings.isOn(NO_CONFIG) ? List.of() : defaultFiles(host.folder());
         if (found.isEmpty()) {
@@ -382,11 +403,14 @@ public final class TopologyChoice {
         String text = InputFile.text(path);
         UnaryOperator<String> files = named -> InputFile.text(path.resolveSibling(named));
         Set<String> keys = TopologyFile.keys(name, text, files);
+        List<String> values = TopologyFile.likeVars(name, text, files);
+        derived = derive(values);
         Topology topology = TopologyFile.parse(
                 name,
                 text,
                 files,
-                like -> derived.or(() -> like.map(named -> AgentFolder.read(path.resolveSibling(named), named))));
+                like -> derived.or(() ->
+                        like.map(named -> AgentFolder.read(path.resolveSibling(named), named, likeVars(values)))));
         return new ReadFile(path, name, topology, keys, isNamed && !keys.contains("jobs"));
     }
 
@@ -508,6 +532,7 @@ public final class TopologyChoice {
         VersionCheck.requireUsable(topology);
         if (topology.like().isPresent() && told.add(topology.like().get().folder())) {
             LikeSummary.brief(topology).forEach(line -> host.say("nonet: " + line));
+            host.validate(topology);
         }
         return withOwnVault(topology);
     }

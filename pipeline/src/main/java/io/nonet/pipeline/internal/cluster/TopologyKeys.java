@@ -16,6 +16,10 @@ public final class TopologyKeys {
             "like",
             "FOLDER",
             "A folder with the files of your Consul and Nomad agents. The cluster gets their roles and behaviour, but none of their addresses or secrets.");
+    public static final Key LIKE_VAR = Key.repeated(
+            "like-var",
+            "[KIND:]NAME=VALUE",
+            "A value for the templates in that folder. Put a word before it for one kind of machine, such as server:is_server=true. Repeatable.");
     public static final Key LAYOUT = Key.text(
                     "layout",
                     "NAME",
@@ -61,6 +65,7 @@ public final class TopologyKeys {
             CONFIG,
             NO_CONFIG,
             LIKE,
+            LIKE_VAR,
             LAYOUT,
             NO_CONSUL,
             ACL,

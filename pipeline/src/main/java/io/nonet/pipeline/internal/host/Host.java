@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.host;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Topology;
 import java.io.File;
@@ -50,6 +51,20 @@ public record Host(
         prepare();
         if (!"no".equals(environment.get(INSTALL))) {
             engine.get().prepare(topology, messages);
+        }
+        validate(topology);
+    }
+
+    /** Has the agents' programs check the files of {@code --like}, once. Without their image, as in a first dry run, it says that they have not. */
+    public void validate(Topology topology) {
+        if (topology.like().isEmpty()) {
+            return;
+        }
+        try {
+            engine.get().validateOnce(topology).forEach(warning -> say("nonet: warning: " + warning));
+        } catch (EnvironmentUnusableException e) {
+            say("nonet: the agents' programs have not validated these files yet: "
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
     }
 

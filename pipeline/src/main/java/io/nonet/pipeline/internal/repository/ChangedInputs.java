@@ -53,7 +53,7 @@ final class ChangedInputs {
                 },
                 like -> like.map(named -> {
                     configuration.accept(folder.resolve(named));
-                    return AgentFolder.read(folder.resolve(named), named);
+                    return AgentFolder.read(folder.resolve(named), named, TopologyFile.likeVars("", text, any -> "{}"));
                 }));
     }
 

@@ -1,0 +1,58 @@
+package io.nonet.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.GoDuration;
+import io.nonet.observe.Observation.Step;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Release;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.ReportedSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Checks that the agents of a cluster that is like the user's run with what Nonet has derived and honoured. */
+final class SettingsCheck {
+    private SettingsCheck() {}
+
+    /** @throws MachineException if one does not. On a version that was never tested it only warns, since its report may mean something else */
+    static void run(Cluster cluster) {
+        Topology topology = cluster.topology();
+        if (topology.like().isEmpty()) {
+            return;
+        }
+        for (AgentSystem system : cluster.systems()) {
+            Map<NodeSpec, JsonNode> reports = Parallel.byItem(
+                    system.agents(),
+                    node -> cluster.reports().settings(system, List.of(node)).get(0));
+            Set<String> unreported = new TreeSet<>();
+            List<String> warnings = new ArrayList<>();
+            reports.forEach((node, report) -> {
+                ReportedSettings found = new ReportedSettings(
+                        system.agent(), AgentSettings.of(topology, node, system.agent()), report, GoDuration::parse);
+                unreported.addAll(found.unreported());
+                if (found.differences().isEmpty()) {
+                    return;
+                }
+                String words = system.agent().title() + " does not run as Nonet has read "
+                        + topology.like().get().folder() + ": " + String.join("; ", found.differences())
+                        + ". This is an error of Nonet's.";
+                if (Release.untested(topology).isEmpty()) {
+                    throw new MachineException(
+                            node.name(),
+                            words
+                                    + "\n  What to do: report it. Until then, use a copy of the folder without these settings.");
+                }
+                warnings.add(words);
+            });
+            if (!unreported.isEmpty()) {
+                warnings.add(system.agent().title() + " got these settings, but does not report them: "
+                        + String.join(", ", unreported));
+            }
+            warnings.stream().distinct().forEach(warning -> cluster.timeline().record(Step.warning(warning)));
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.nonet.scenarios.fit;
+
+import io.nonet.jobs.internal.placement.Constraint;
+import io.nonet.jobs.internal.refusals.ClientOffer;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.Withheld;
+import java.util.List;
+
+/** Gives clients like the user's the values that jobs need and that Nonet has masked or assumed, since that must not count against a job. */
+final class WithheldValues {
+    private WithheldValues() {}
+
+    static Topology giveTo(Topology base, List<AdaptedJob> jobs) {
+        List<Constraint> all = jobs.stream()
+                .flatMap(job -> job.model().groups().stream())
+                .flatMap(group -> Constraint.onClients(group).stream())
+                .toList();
+        Topology topology = Withheld.reveal(base, (key, stated, isSecret) -> {
+            List<Constraint> about = all.stream()
+                    .filter(one ->
+                            ClientOffer.keyOf(one.property().orElseThrow()).equals(key))
+                    .toList();
+            if (stated.isEmpty()) {
+                return about.stream()
+                        .findFirst()
+                        .flatMap(first -> Constraint.solutions(first.property().orElseThrow(), about).stream()
+                                .findFirst())
+                        .filter(value -> !value.equals("default"));
+            }
+            // What a job has itself is no secret.
+            return stated.filter(value ->
+                    jobs.stream().anyMatch(job -> job.file().hcl().contains(value)) || (!isSecret && !about.isEmpty()));
+        });
+        boolean lacksRegion = base.nomadClients().stream()
+                .anyMatch(client ->
+                        Hole.isIn(base.like().orElseThrow().withheld(client).getOrDefault("region", "")));
+        return lacksRegion && base.region().equals("global") ? ClusterFit.withRegion(topology, jobs) : topology;
+    }
+}

@@ -1,0 +1,89 @@
+package io.nonet.topology.internal;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A text that may configure an agent, with its templates filled in and a {@link Hole} for each missing value.
+ *
+ * @param file the user's file that has it, perhaps as a heredoc
+ * @param path where it lies below the user's folder; where a machine gets it, if it is installed
+ * @param kind of machine for which it was filled in; empty for all
+ * @param unset the variables for which the template's own default was taken
+ */
+public record AgentText(String file, String path, String kind, Use use, List<Line> lines, Set<String> unset) {
+    private static final Pattern OF_AN_AGENT = Pattern.compile(
+            "(?m)^[ \\t{]*+\"?(data_dir|bootstrap_expect|retry_join|bind_addr|node_class)\"?[ \\t]*+(=|(?<=\"):)"
+                    + "|^[ \\t{]*+\"?(server|client)\"?[ \\t=:\\[]*+\\{[^{}]{0,500}\\benabled\\b");
+
+    /** What is known of the machines that get a text. */
+    public enum Use {
+        /** Only its content and its name tell. */
+        FOUND,
+        /** A script writes it. */
+        WRITTEN,
+        /** A playbook installs it on a kind of machine. */
+        INSTALLED,
+        /** A playbook installs it on one host of an inventory. */
+        ON_HOST;
+
+        boolean isByPlaybook() {
+            return this == INSTALLED || this == ON_HOST;
+        }
+    }
+
+    /**
+     * One line of the text.
+     *
+     * @param number in the user's file
+     * @param conditions the missing variables that decide whether the line is there
+     */
+    public record Line(String text, int number, Set<String> conditions) {
+        public Line {
+            conditions = Set.copyOf(conditions);
+        }
+
+        public static List<Line> of(String text) {
+            List<String> lines = text.lines().toList();
+            return IntStream.range(0, lines.size())
+                    .mapToObj(i -> new Line(lines.get(i), i + 1, Set.of()))
+                    .toList();
+        }
+
+        public static String join(List<Line> lines) {
+            return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
+        }
+
+        public Line with(String other) {
+            return new Line(other, number, conditions);
+        }
+
+        /** Without the text, which may have a secret. */
+        @Override
+        public String toString() {
+            return "line " + number;
+        }
+    }
+
+    public AgentText {
+        lines = List.copyOf(lines);
+        unset = Set.copyOf(unset);
+    }
+
+    /** Whether a text has keys that hardly any other program has. It need not be valid. */
+    public static boolean hasAgentsKeys(String text) {
+        return OF_AN_AGENT.matcher(text).find();
+    }
+
+    public String text() {
+        return Line.join(lines);
+    }
+
+    /** By its number in {@link #text}. */
+    Line line(int number) {
+        return lines.get(Math.min(number, lines.size()) - 1);
+    }
+}

@@ -1,0 +1,55 @@
+package io.nonet.topology.internal;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Stands in a text for a value that a template lacks. It is a word to {@link HclLexer}, so the text can be read around it. Its name is that
+ * of the variable, and empty if no variable would fill it.
+ */
+public final class Hole {
+    private static final String MARK = "\u01C2";
+    private static final Pattern ONE = Pattern.compile(MARK + "\u01C3?([\\w.-]*+)" + MARK);
+
+    private Hole() {}
+
+    public static String of(String name) {
+        return MARK + name.replaceAll("[^\\w.-]", "_") + MARK;
+    }
+
+    public static String of(Collection<String> names) {
+        return names.isEmpty() ? of("") : names.stream().map(Hole::of).collect(Collectors.joining());
+    }
+
+    /** For a variable that is set nowhere, so that a template's default holds. */
+    public static String undefined(String name) {
+        return MARK + "\u01C3" + of(name).substring(1);
+    }
+
+    public static boolean isIn(String text) {
+        return text.contains(MARK);
+    }
+
+    public static boolean isAllOf(String text) {
+        return ONE.matcher(text).matches();
+    }
+
+    public static boolean isUndefined(String text) {
+        return isAllOf(text) && text.charAt(1) == '\u01C3';
+    }
+
+    public static Set<String> namesIn(String text) {
+        return ONE.matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The text for people, with a star for each. */
+    public static String shown(String text) {
+        return ONE.matcher(text).replaceAll("*");
+    }
+}

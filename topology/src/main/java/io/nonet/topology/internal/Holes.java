@@ -1,0 +1,117 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.internal.AgentSetting.Form;
+import io.nonet.topology.internal.SettingTable.Row;
+import io.nonet.topology.internal.SettingTable.Treatment;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides what becomes of each setting that has a {@link Hole}, or that may or may not be there. It does not matter in what Nonet replaces.
+ * What only sizes or names the cluster gets its default, and for all else the user is asked.
+ */
+record Holes(Agent agent, AgentText text, Remarks remarks) {
+    /** @param settings with the lines of the text */
+    AgentFile resolve(List<AgentSetting> settings) {
+        List<AgentSetting> kept = new ArrayList<>();
+        Set<String> open = new LinkedHashSet<>();
+        Set<AgentSetting> innermost = Set.copyOf(AgentSettings.innermost(settings));
+        for (AgentSetting read : settings) {
+            AgentSetting setting = new AgentSetting(
+                    read.path(),
+                    read.form(),
+                    read.values(),
+                    read.file(),
+                    text.line(read.line()).number());
+            Set<String> unsure = conditions(read);
+            unsure.addAll(Hole.namesIn(String.join(".", setting.path())));
+            Set<String> missing = new TreeSet<>(unsure);
+            missing.addAll(Hole.namesIn(setting.text()));
+            boolean isLeaf = innermost.contains(read);
+            if (isLeaf
+                    && setting.form() == Form.BLOCK
+                    && setting.isWithin("plugin")
+                    && setting.path().size() == 3) {
+                // Unlike one with keys, it replaces no earlier configuration.
+                continue;
+            }
+            if (missing.isEmpty() || stays(setting, isLeaf, !unsure.isEmpty(), missing)) {
+                kept.add(setting);
+            } else if (setting.key().endsWith("bootstrap_expect")) {
+                kept.add(setting.with(Form.TEXT, List.of("")));
+            } else if (isLeaf) {
+                open.add(String.join(".", setting.path()));
+            }
+        }
+        return new AgentFile(text.path(), agent, new AgentSettings(kept), text, open);
+    }
+
+    /** Also those of a list's further lines. */
+    private Set<String> conditions(AgentSetting setting) {
+        Set<String> conditions = new TreeSet<>(text.line(setting.line()).conditions());
+        for (int line = setting.line();
+                setting.form() == Form.LIST
+                        && line < text.lines().size()
+                        && !text.line(line).text().contains("]");
+                line++) {
+            conditions.addAll(text.line(line + 1).conditions());
+        }
+        return conditions;
+    }
+
+    /** @param isUnsure whether it is unknown that it is there, or under which key */
+    private boolean stays(AgentSetting setting, boolean isLeaf, boolean isUnsure, Set<String> missing) {
+        boolean namesAResource =
+                isUnsure && (setting.isWithin("client.host_volume") || setting.isWithin("client.host_network"));
+        if (!isLeaf) {
+            // Its keys decide, except in a block that switches something on.
+            if (SettingTable.find(agent, setting).filter(Row::isBlock).isPresent()
+                    && setting.isWithin("client.drain_on_shutdown")) {
+                ask(setting, missing);
+            }
+            return !namesAResource && !Hole.isIn(setting.key());
+        }
+        List<Row> rows = rowsOf(setting);
+        if (!namesAResource && rows.stream().allMatch(row -> row.treatment() == Treatment.REPLACED)) {
+            return true;
+        }
+        if (!namesAResource
+                && !rows.stream().allMatch(row -> row.treatment() == Treatment.REPLACED || row.mayBeAssumed())
+                && !setting.key().equals("client.host_volume")) {
+            ask(setting, missing);
+        } else if (rows.stream().noneMatch(row -> row.detail().equals("node-names"))) {
+            remarks.assumeDefault(setting.place(), keyOf(setting), missing);
+        }
+        return false;
+    }
+
+    /** The row of a key; or all those below it, if a hole stands for keys. */
+    private List<Row> rowsOf(AgentSetting setting) {
+        Optional<Row> own = SettingTable.find(agent, setting);
+        String known = keyOf(setting).replaceFirst("[^.]*\\*.*", "").replaceFirst("\\.$", "");
+        if (own.isPresent() && !own.get().isBlock() && !(setting.isWithin("plugin") && known.equals("plugin"))) {
+            return List.of(own.get());
+        }
+        return SettingTable.rows().stream()
+                .filter(row -> row.agent() == agent && (known.isEmpty() || (row.key() + ".").startsWith(known + ".")))
+                .toList();
+    }
+
+    private static String keyOf(AgentSetting setting) {
+        return Hole.shown(setting.key());
+    }
+
+    private void ask(AgentSetting setting, Set<String> missing) {
+        if (missing.contains("")) {
+            remarks.refuse(Remarks.Obstacle.TEMPLATE, setting.place());
+        } else {
+            missing.forEach(name ->
+                    remarks.ask(name, setting.place(), keyOf(setting).equals("*") ? "whole settings" : keyOf(setting)));
+        }
+    }
+}

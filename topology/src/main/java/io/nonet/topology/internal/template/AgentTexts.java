@@ -1,0 +1,216 @@
+package io.nonet.topology.internal.template;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.internal.AgentText;
+import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.AgentText.Use;
+import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.Remarks;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the texts of a folder into those that agents may read. It is the way into this package. */
+public final class AgentTexts {
+    private static final String TEMPLATE_ENDING = "\\.(j2|jinja2?|tpl|tmpl|tftpl|template|erb|epp|in)$";
+    private static final Pattern OF_SETTINGS =
+            Pattern.compile("(?is).*(\\.(hcl|json|nomad|conf)|" + TEMPLATE_ENDING + ")");
+    private static final Pattern OF_SCRIPTS = Pattern.compile(
+            "(?is).*(\\.(sh|bash|ya?ml|tf|bu|pkr\\.hcl)|vagrantfile|(user|cloud).?(data|init|config)[^/]*)");
+    private static final Pattern OF_VALUES = Pattern.compile(
+            "(?is).*\\.(tfvars|ini|cfg|env)|(.*/)?((group|host)_vars/|inventor[^/]*/).*|(.*/)?([^/]*(hosts|inventory)[^/]*|prod(uction)?|staging)");
+    private static final Pattern OF_SAMPLES =
+            Pattern.compile("(?is)(.*/)?(examples?|samples?|tests?|molecule|docs?|archived?|old|deprecated)/.*");
+
+    private final Folder folder;
+    private final GivenValues given;
+    private final Remarks remarks;
+    private final TerraformCalls terraform;
+    private final ShellWords words = new ShellWords();
+
+    private AgentTexts(Folder folder, GivenValues given, Remarks remarks) {
+        this.folder = folder;
+        this.given = given;
+        this.remarks = remarks;
+        this.terraform = new TerraformCalls(folder);
+    }
+
+    /** Whether a file of this name may have settings of agents, or values for them. */
+    public static boolean isWorthReading(String path) {
+        return Stream.of(OF_SETTINGS, OF_SCRIPTS, OF_VALUES)
+                        .anyMatch(pattern -> pattern.matcher(path).matches())
+                && !path.matches("(?is).*\\.(pem|key|crt|p12)");
+    }
+
+    /**
+     * All of a folder. It notes what it skips, assumes or has to ask.
+     *
+     * @param files by their paths below the folder
+     * @param values each is {@code [KIND:]NAME=VALUE}
+     */
+    public static List<AgentText> in(Map<String, String> files, List<String> values, Remarks remarks) {
+        Map<String, String> real = new HashMap<>(files);
+        // A repository's own files come before its samples.
+        if (files.entrySet().stream()
+                .anyMatch(file -> !OF_SAMPLES.matcher(file.getKey()).matches() && AgentText.hasAgentsKeys(file.getValue()))) {
+            real.keySet()
+                    .removeIf(path ->
+                            OF_SAMPLES.matcher(path).matches() && !path.matches("(?s)(.*/)?inventor.*(?<!inventory)"));
+            files.forEach((path, text) -> {
+                if (!real.containsKey(path) && AgentText.hasAgentsKeys(text)) {
+                    remarks.skip(path, "it is among samples or tests");
+                }
+            });
+        }
+        return new AgentTexts(new Folder(real), new GivenValues(values), remarks).all();
+    }
+
+    private List<AgentText> all() {
+        List<AgentText> installed = new Playbooks(folder, given, remarks).installed();
+        Set<String> sources = installed.stream().map(AgentText::file).collect(Collectors.toSet());
+        List<String> others = new ArrayList<>();
+        for (String path : folder.paths()) {
+            boolean isOfAnsible = path.matches("(?s)(.*/)?roles/.*|.*\\.j2")
+                    || sources.stream().anyMatch(source -> Folder.of(source).equals(Folder.of(path)));
+            if (installed.isEmpty() || !isOfAnsible) {
+                others.add(path);
+            } else if (!sources.contains(path) && AgentText.hasAgentsKeys(folder.text(path))) {
+                remarks.skip(path, "no playbook installs it");
+            }
+        }
+        // Scripts come first, since they tell which words of the other files are placeholders.
+        List<AgentText> texts = new ArrayList<>();
+        others.stream().filter(this::isScript).forEach(path -> texts.addAll(written(path)));
+        others.stream()
+                .filter(path -> !isScript(path) && OF_SETTINGS.matcher(path).matches())
+                .forEach(path -> texts.addAll(whole(path)));
+        for (AgentText text : installed) {
+            Scope scope = new Scope(given.of(List.of()), (name, any) -> Optional.empty());
+            texts.add(new AgentText(
+                    text.file(), text.path(), text.kind(), text.use(), words.fill(text.lines(), scope), text.unset()));
+        }
+        return texts;
+    }
+
+    private boolean isScript(String path) {
+        String name = path.replaceFirst(TEMPLATE_ENDING, "");
+        String text = folder.text(path);
+        return !name.matches("(?s).*(?<!\\.pkr)\\.(hcl|json|nomad)")
+                && (OF_SCRIPTS.matcher(name).matches()
+                        || text.matches("(?s)\\s*+(#!|#cloud-config).*")
+                        || text.contains("write_files:")
+                        || text.contains("cat <<")
+                        || text.contains("cat >"));
+    }
+
+    private List<AgentText> whole(String file) {
+        String rendered = file.replaceFirst(TEMPLATE_ENDING, "");
+        if (!rendered.equals(file) && folder.has(rendered)) {
+            return List.of();
+        }
+        // Ansible takes both folders of a role as one.
+        String path = rendered.replaceFirst("(?s)^((.*/)?)(files|templates)/(?=[^/]*$)", "$1");
+        return fillings(file).stream()
+                .map(one -> new AgentText(
+                        file, path, one.kind, Use.FOUND, words.fill(one.lines, one.scope), one.scope.unset))
+                .toList();
+    }
+
+    private List<AgentText> written(String file) {
+        List<AgentText> texts = new ArrayList<>();
+        for (Filling one : fillings(file)) {
+            for (Script.Written written : Script.files(one.lines, one.scope, words)) {
+                String script = Folder.of(file)
+                        + Folder.name(file).replaceFirst("(?<=.)\\..*", "")
+                        + (written.machine() == 0 ? "" : "-" + (char) ('a' + written.machine() % 26));
+                texts.add(new AgentText(
+                        file,
+                        script + "/"
+                                + Folder.resolve("", Hole.shown(written.path().isEmpty() ? "*" : written.path())),
+                        one.kind,
+                        Use.WRITTEN,
+                        written.lines(),
+                        one.scope.unset));
+            }
+        }
+        return texts;
+    }
+
+    /** A file for one kind of machine, after all but the shell have filled it in. */
+    private record Filling(String kind, List<Line> lines, Scope scope) {}
+
+    private List<Filling> fillings(String file) {
+        String text = folder.text(file);
+        List<Scope.Source> calls = file.endsWith(".tf")
+                ? terraform.sources(Folder.of(file))
+                : terraform.of(file).stream()
+                        .<Scope.Source>map(values -> (name, scope) -> Optional.ofNullable(values.get(name)))
+                        .toList();
+        boolean isTerraform =
+                !calls.isEmpty() || file.endsWith(".tftpl") || text.matches("(?s).*%\\{[\\s~]*+(if|for)\\s.*");
+        List<Scope.Source> sources = calls.isEmpty() ? List.of(nearby(file)) : calls;
+        List<Filling> fillings = new ArrayList<>();
+        for (String kind : given.kinds().isEmpty() ? List.of("") : given.kinds()) {
+            for (int call = 0; call < sources.size(); call++) {
+                Scope scope = new Scope(given.of(List.of(kind)), sources.get(call));
+                List<Line> lines = Line.of(text);
+                if (file.endsWith(".tf")) {
+                    // Few have a heredoc with settings, and their values cost time.
+                    lines = AgentText.hasAgentsKeys(text) || text.contains("sed ") ? lines : List.of();
+                }
+                lines = Template.fill(lines, isTerraform ? Language.TERRAFORM : Language.JINJA, scope);
+                fillings.add(new Filling(sources.size() == 1 ? kind : kind + (char) ('a' + call % 26), lines, scope));
+            }
+        }
+        return fillings;
+    }
+
+    /** The values near a template that nothing is known to render. Later ones win. */
+    private Scope.Source nearby(String file) {
+        List<JsonNode> layers = new ArrayList<>();
+        String role = Folder.above(file).stream()
+                .filter(above ->
+                        !folder.below(above, "(defaults|vars|tasks)/main[./].*").isEmpty())
+                .findFirst()
+                .orElse(Folder.of(file));
+        layers.addAll(HostVariables.read(folder, role + "defaults/", "main"));
+        Map<String, List<JsonNode>> ofGroups = new HashMap<>();
+        for (String above : Folder.above(file)) {
+            folder.below(above, "([^/]*/){0,2}(group|host)_vars/.*")
+                    .forEach(other -> folder.yaml(other).properties().forEach(entry -> ofGroups.computeIfAbsent(
+                                    entry.getKey(), any -> new ArrayList<>())
+                            .add(entry.getValue())));
+            folder.below(above, "(values|vars|variables)\\.(ya?ml|json)")
+                    .forEach(other -> layers.add(folder.yaml(other)));
+            folder.below(above, "[^/]*\\.env")
+                    .forEach(other ->
+                            layers.add(Inventory.assignments(folder.text(other).replaceAll("(?m)^\\s*+#.*", ""))));
+        }
+        // Where groups differ, nothing tells which of them gets this file.
+        ofGroups.forEach((name, values) ->
+                layers.add(Values.map().set(name, Set.copyOf(values).size() == 1 ? values.get(0) : Values.unknown())));
+        layers.addAll(HostVariables.read(folder, role + "vars/", "main"));
+        JsonNode values = HostVariables.merged(layers);
+        return new Scope.Source() {
+            @Override
+            public Optional<JsonNode> find(String name, Scope scope) {
+                return Optional.ofNullable(values.get(name))
+                        .map(value -> HostVariables.filled(value, scope))
+                        .or(() -> Optional.of(Values.text(Hole.of(name)))
+                                .filter(any -> name.matches(
+                                        "ansible_\\w++|inventory_hostname\\w*+|group_names|groups|hostvars")));
+            }
+
+            @Override
+            public Optional<String> template(String name) {
+                return folder.find(name, Folder.above(file).stream()).map(folder::text);
+            }
+        };
+    }
+}

@@ -1,0 +1,89 @@
+package io.nonet.topology.internal.template;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The texts of the user's folder. A path has slashes, and that of a folder ends with one, unless it is empty. Not thread-safe. */
+final class Folder {
+    private final SortedMap<String, String> texts;
+    private final Map<String, JsonNode> yaml = new HashMap<>();
+
+    Folder(Map<String, String> texts) {
+        this.texts = new TreeMap<>(texts);
+    }
+
+    List<String> paths() {
+        return List.copyOf(texts.keySet());
+    }
+
+    /** The files whose path below a folder matches a pattern. */
+    List<String> below(String folder, String pattern) {
+        Pattern rest = Pattern.compile(pattern, Pattern.DOTALL);
+        return texts.subMap(folder, folder + Character.MAX_VALUE).keySet().stream()
+                .filter(path -> rest.matcher(path.substring(folder.length())).matches())
+                .toList();
+    }
+
+    boolean has(String path) {
+        return texts.containsKey(path);
+    }
+
+    /** Empty if there is no such file. */
+    String text(String path) {
+        return texts.getOrDefault(path, "");
+    }
+
+    JsonNode yaml(String path) {
+        return has(path) ? yaml.computeIfAbsent(path, any -> YamlValues.read(text(path))) : MissingNode.getInstance();
+    }
+
+    /** The first of these folders that has a file. */
+    Optional<String> find(String name, Stream<String> folders) {
+        return folders.map(folder -> resolve(folder, name)).filter(this::has).findFirst();
+    }
+
+    /** A path that begins with a slash starts at the user's folder. */
+    static String resolve(String folder, String path) {
+        Deque<String> names = new ArrayDeque<>();
+        for (String name : (path.startsWith("/") ? path : folder + path).split("/", -1)) {
+            if (name.equals("..")) {
+                names.pollLast();
+            } else if (!name.isEmpty() && !name.equals(".")) {
+                names.add(name);
+            }
+        }
+        return String.join("/", names);
+    }
+
+    static String resolveFolder(String folder, String path) {
+        return (resolve(folder, path) + "/").replaceFirst("^/", "");
+    }
+
+    static String of(String path) {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    static String name(String path) {
+        return path.substring(of(path).length());
+    }
+
+    /** The folders around a file, the nearest first. */
+    static List<String> above(String path) {
+        List<String> folders = new ArrayList<>(List.of(of(path)));
+        for (String folder = of(path); !folder.isEmpty(); folders.add(folder)) {
+            folder = of(folder.substring(0, folder.length() - 1));
+        }
+        return folders;
+    }
+}

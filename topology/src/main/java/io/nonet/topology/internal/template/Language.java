@@ -1,0 +1,8 @@
+package io.nonet.topology.internal.template;
+
+/** The languages whose expressions are computed. */
+enum Language {
+    /** Also takes the tags of Go's templates and of ERB, of which it computes only plain names. */
+    JINJA,
+    TERRAFORM
+}

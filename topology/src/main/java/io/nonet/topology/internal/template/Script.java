@@ -1,0 +1,200 @@
+package io.nonet.topology.internal.template;
+
+import io.nonet.topology.internal.AgentText;
+import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.Hole;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Finds the files within a text: the heredocs and {@code echo}s of a shell, also within another file, and the files of cloud-init. Not thread-safe. */
+final class Script {
+    private static final Pattern HEREDOC = Pattern.compile("(?<!<)<<[-~]?+\\s*+\\\\?[\"']?([A-Za-z_][\\w-]*+)");
+    private static final Pattern ECHO = Pattern.compile("^(?:sudo\\s++)?echo\\s++(?:-e\\s++)?([\"'])");
+    private static final Pattern TARGET =
+            Pattern.compile("(?:(>>?)|\\btee\\s++(-a\\s++|--append\\s++)?)\\s*+(?!/dev/|&)([^\\s<>|;]++)");
+    private static final Pattern NAMED_TARGET =
+            Pattern.compile("[\\s-]*+(?:path|dest|destination|filename)\\s*+[:=]\\s*+(\\S++).*");
+    private static final Pattern ASSIGNMENT = Pattern.compile(
+            "(?:(?:export|local|readonly|declare)\\s++(?:-\\w\\s++)?)?([A-Za-z_]\\w*+)=(\"[^\"]*+\"|'[^']*+'|\\S*+)(.*)");
+    private static final Pattern BEGINNING =
+            Pattern.compile("\\s*+(\\{.*|\"?[\\w.-]++\"?\\s*+(\\{|\"[^\"]*+\"\\s*+\\{|=\\s|=\"|=true|=false).*)");
+    private static final int LONGEST_LINE = 4000;
+
+    /**
+     * A file that a script writes.
+     *
+     * @param machine counts the times that a script has written one path again, as for the next machine
+     */
+    record Written(String path, int machine, List<Line> lines) {}
+
+    private final List<Line> lines;
+    private final Scope scope;
+    private final ShellWords words;
+    private final ShellConditions conditions;
+    private final List<Written> files = new ArrayList<>();
+    private final Map<String, Written> ofMachine = new HashMap<>();
+    private int machine;
+
+    private Script(List<Line> lines, Scope scope, ShellWords words) {
+        this.lines = lines;
+        this.scope = scope;
+        this.words = words;
+        this.conditions = new ShellConditions(scope);
+    }
+
+    /** Those that may be an agent's, with the script's variables filled in. */
+    static List<Written> files(List<Line> lines, Scope scope, ShellWords words) {
+        Script script = new Script(lines, scope, words);
+        for (int at = 0; at < lines.size() && scope.allows(1); at++) {
+            at = script.read(at);
+        }
+        return script.files;
+    }
+
+    /** Returns the last line that it has used. */
+    private int read(int at) {
+        String whole = lines.get(at).text().strip();
+        if (whole.startsWith("#") || whole.length() > LONGEST_LINE) {
+            return at;
+        }
+        String line = conditions.read(whole);
+        Matcher heredoc = HEREDOC.matcher(line);
+        Matcher echo = ECHO.matcher(line);
+        if (heredoc.find()) {
+            Pattern marker = Pattern.compile("\\s*+" + heredoc.group(1) + "[\"'),\\s]*+");
+            int end = IntStream.range(at + 1, lines.size())
+                    .filter(i -> marker.matcher(lines.get(i).text()).matches())
+                    .findFirst()
+                    .orElse(at + 1);
+            return take(lines.subList(at + 1, end), line, at, end) ? end : at;
+        }
+        if (line.matches("(- )?(content|inline):\\s*+\\|[-+\\d]*+")) {
+            int depth = lines.get(at).text().indexOf(line.replaceFirst("^- ", ""));
+            int end = IntStream.range(at + 1, lines.size())
+                    .filter(i -> !lines.get(i).text().isBlank() && indent(i) <= depth)
+                    .findFirst()
+                    .orElse(lines.size());
+            return take(lines.subList(at + 1, end), "", at, end - 1) ? end - 1 : at;
+        }
+        if (echo.find()) {
+            return echo(at, line.substring(echo.end()), echo.group(1));
+        }
+        if (!conditions.isSkipped()) {
+            assign(line, lines.get(at));
+            words.learn(line, text -> ShellWords.expand(text, scope));
+        }
+        return at;
+    }
+
+    private int indent(int at) {
+        return lines.get(at).text().length()
+                - lines.get(at).text().stripLeading().length();
+    }
+
+    private int echo(int first, String rest, String quote) {
+        Pattern closing = Pattern.compile("(?<!\\\\)" + quote + "(?=\\s*+(>|\\||$))");
+        List<Line> body = new ArrayList<>();
+        for (int at = first; at < lines.size() && scope.allows(1); at++) {
+            String text = at == first ? rest : lines.get(at).text();
+            Matcher end = closing.matcher(text);
+            boolean ends = end.find();
+            body.add(lines.get(at).with((ends ? text.substring(0, end.start()) : text).replace("\\\"", "\"")));
+            if (ends) {
+                String command = text.substring(end.end());
+                return TARGET.matcher(command).find() && take(body, command, first, at) ? at : first;
+            }
+        }
+        return first;
+    }
+
+    private void assign(String line, Line source) {
+        Matcher assignment = ASSIGNMENT.matcher(line);
+        if (assignment.matches()) {
+            String name = assignment.group(1);
+            String written = assignment.group(2);
+            String value = written.startsWith("'") ? written : ShellWords.expand(written, scope);
+            boolean isKnown = conditions.unknown().isEmpty()
+                    && source.conditions().isEmpty()
+                    && !Hole.isIn(value)
+                    && !value.matches(".*(`|\\$\\().*")
+                    && assignment.group(3).matches("\\s*+([#;].*)?");
+            scope.assign(name, Values.text(isKnown ? value.replaceAll("^[\"']|[\"']$", "") : Hole.of(name)));
+        }
+    }
+
+    /** Returns whether the text is a file of settings, and not a script that may have some. */
+    private boolean take(List<Line> body, String command, int first, int last) {
+        Matcher target = TARGET.matcher(command);
+        boolean isRedirected = target.find();
+        String path = ShellWords.expand(
+                        isRedirected
+                                ? target.group(3)
+                                : namedTarget(first, last).orElse(""),
+                        scope)
+                .replaceAll("[\"']", "");
+        String text = Line.join(body);
+        boolean isSettings = body.stream()
+                .map(Line::text)
+                .filter(line -> !line.strip().matches("(#|//).*|"))
+                .findFirst()
+                .filter(line -> BEGINNING.matcher(line).matches() || path.matches(".*\\.(hcl|json)"))
+                .isPresent();
+        if (!isSettings
+                || !(path.matches(".*\\.(hcl|json)")
+                        || (AgentText.hasAgentsKeys(text)
+                                && !HEREDOC.matcher(text).find()))) {
+            return false;
+        }
+        if (!conditions.isSkipped()) {
+            write(
+                    path,
+                    isRedirected && (">>".equals(target.group(1)) || target.group(2) != null),
+                    words.fill(body, scope));
+        }
+        return true;
+    }
+
+    /** The path beside the content, in the same entry of YAML or block of Terraform. */
+    private Optional<String> namedTarget(int first, int last) {
+        int depth = lines.get(first).text().replaceFirst("^([\\s-]*+).*", "$1").length();
+        int start = first;
+        while (start > 0 && (indent(start) >= depth || lines.get(start).text().isBlank()) && first - start < 10) {
+            start--;
+        }
+        IntStream after = IntStream.range(last + 1, lines.size())
+                .limit(10)
+                .takeWhile(i -> indent(i) >= depth || lines.get(i).text().isBlank());
+        return IntStream.concat(IntStream.range(start, first), after)
+                .mapToObj(i -> NAMED_TARGET.matcher(lines.get(i).text()))
+                .filter(Matcher::matches)
+                .map(found -> found.group(1))
+                .findFirst();
+    }
+
+    private void write(String path, boolean appends, List<Line> body) {
+        Set<String> unknown = conditions.unknown();
+        Written earlier = ofMachine.get(path);
+        // Of two branches, both stay open.
+        if (earlier != null && !appends && unknown.isEmpty()) {
+            machine++;
+            ofMachine.clear();
+        }
+        Written file = ofMachine.computeIfAbsent(path, any -> {
+            files.add(new Written(path, machine, new ArrayList<>()));
+            return files.get(files.size() - 1);
+        });
+        for (Line line : body) {
+            Set<String> all = new HashSet<>(unknown);
+            all.addAll(line.conditions());
+            file.lines().add(new Line(line.text(), line.number(), all));
+        }
+    }
+}

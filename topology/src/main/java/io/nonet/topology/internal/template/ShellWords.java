@@ -1,0 +1,116 @@
+package io.nonet.topology.internal.template;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.Hole;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Fills in a shell's variables, and the words that stand for values. Not thread-safe. */
+final class ShellWords {
+    /** Nomad fills in some itself. */
+    private static final Pattern VARIABLE = Pattern.compile(
+            "\\\\\\$|\\$\\{(?!NOMAD_envoy|attr\\.|node\\.|meta\\.)([\\w.]++)(?::?([-=?])([^{}]*+)|([^{}]*+))}|\\$\\((?:[^()]++|\\([^()]*+\\)){0,99}\\)|(?<![\\w$])\\$([A-Za-z_]\\w*+|\\d(?!\\w))|\\$([A-Z_]{2}\\w*+)");
+
+    private static final Pattern MARKED = Pattern.compile(
+            "@@(\\w++)@@|%%(\\w++)%%|(?<![A-Za-z\\d])__([A-Z][A-Z\\d_]{0,60})__|@([A-Z][A-Z\\d_]++)@|(?<!<)<([A-Za-z][\\w -]{0,60}+)>|(?<=[\"\\[=] ?)\\{([A-Za-z][\\w-]*+)}");
+    private static final Pattern CAPITALS =
+            Pattern.compile("(\\w++)(\"?\\s*+[=:]\\s*+\\[?\\s*+)(\"?)([A-Z][A-Z\\d_]{1,60}+)(?![\\w.+/=-])\\3");
+    private static final Pattern SUBSTITUTION =
+            Pattern.compile("(?<![\\w/])s([/|@#,~])([^/|@#,~\\s]++)\\1(.{0,300}?)\\1g?(?=[\"';\\s]|$)");
+
+    /** What {@code sed} replaces in any script. A hole stands for a replacement that is unknown, or is not always the same. */
+    private final Map<String, String> replaced = new HashMap<>();
+
+    static String expand(String text, Scope scope) {
+        return VARIABLE.matcher(text)
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(valueOf(found, scope).replace('\n', ' ')));
+    }
+
+    private static String valueOf(MatchResult found, Scope scope) {
+        if (found.group().equals("\\$")) {
+            return "$";
+        }
+        String name = first(found, 1, 5, 6);
+        if (name.isEmpty() || !first(found, 4).isEmpty()) {
+            return Hole.of("");
+        }
+        Optional<JsonNode> value = scope.find(name);
+        if (value.isEmpty() && first(found, 2).matches("[-=]") && !name.matches("\\d++")) {
+            scope.unset.add(name);
+            return expand(found.group(3).replace("\"", ""), scope);
+        }
+        String text = value.map(Values::print).orElse(Hole.of(name));
+        return scope.allows(1 + text.length() / 100) ? text : Hole.of("");
+    }
+
+    /** The first of these groups that has matched; empty if none has. */
+    private static String first(MatchResult found, int... groups) {
+        for (int group : groups) {
+            if (found.group(group) != null) {
+                return found.group(group);
+            }
+        }
+        return "";
+    }
+
+    /** Notes the words that a line of a script replaces. An ordinary word, such as {@code INFO}, is no placeholder. */
+    void learn(String line, UnaryOperator<String> expand) {
+        SUBSTITUTION
+                .matcher(line)
+                .results()
+                .filter(found -> found.group(2).matches("(?=.{6}|.*_)[A-Z][A-Z\\d_]*+"))
+                .forEach(found -> {
+                    String value = expand.apply(found.group(3)).replace("\\\"", "\"");
+                    String hole = Hole.of(found.group(2));
+                    replaced.merge(
+                            found.group(2),
+                            Hole.isIn(value) ? hole : value,
+                            (one, other) -> one.equals(other) ? one : hole);
+                });
+    }
+
+    /** The lines of an agent's file with all of them filled in. */
+    List<Line> fill(List<Line> lines, Scope scope) {
+        return lines.stream()
+                .map(line -> line.with(words(expand(line.text(), scope), scope)))
+                .toList();
+    }
+
+    private String words(String line, Scope scope) {
+        String text = MARKED.matcher(line)
+                .replaceAll(found -> value(first(found, 1, 2, 3, 4, 5, 6).replace(' ', '_'), scope));
+        if (!replaced.isEmpty()) {
+            text = Pattern.compile("(?<![\\p{L}\\d_])[A-Z][A-Z\\d_]*+(?!\\p{L})")
+                    .matcher(text)
+                    .replaceAll(
+                            found -> replaced.containsKey(found.group()) ? value(found.group(), scope) : found.group());
+        }
+        return CAPITALS.matcher(text)
+                .replaceAll(found -> found.group(3).isEmpty() || namesItsKey(found.group(4), found.group(1))
+                        ? "$1$2$3" + value(found.group(4), scope) + "$3"
+                        : "$0");
+    }
+
+    /** Such as {@code node_class = "NODE_CLASS"}. Other words in capitals are values, such as {@code "EU_WEST"}. */
+    private static boolean namesItsKey(String word, String key) {
+        String last = key.replaceFirst(".*_", "").toUpperCase(Locale.ROOT);
+        return word.matches(
+                "(.*_)?" + last + "(_NAME|_HERE|_VALUE)?|(.*_)?(PLACEHOLDER|CHANGE_?ME|REPLACE_?ME|TODO)(_.*)?");
+    }
+
+    private String value(String word, Scope scope) {
+        return Matcher.quoteReplacement(scope.find(word)
+                .map(Values::print)
+                .orElseGet(() -> replaced.getOrDefault(word, Hole.of(word)))
+                .replace('\n', ' '));
+    }
+}

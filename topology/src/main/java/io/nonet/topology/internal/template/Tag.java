@@ -1,0 +1,150 @@
+package io.nonet.topology.internal.template;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A piece of a template: text, an expression, or a statement.
+ *
+ * @param code the text, or what follows the statement's first word
+ * @param start its position in the template
+ */
+record Tag(Kind kind, String code, int start) {
+    private static final Pattern OF_JINJA = Pattern.compile("\\{[{%]|(?<!\\$)\\{#|<%");
+    private static final Pattern OF_TERRAFORM = Pattern.compile("\\$\\$\\{|%%\\{|[$%]\\{");
+    private static final Pattern END_OF_RAW = Pattern.compile("\\{%[-+]?\\s*+endraw\\s*+[-+]?%}");
+    private static final Pattern STATEMENT = Pattern.compile("(?s)(else if|\\w*+)\\s*+(.*)");
+    private static final int LONGEST = 4000;
+
+    enum Kind {
+        TEXT,
+        VALUE,
+        IF,
+        ELSE_IF,
+        ELSE,
+        FOR,
+        /** A block whose text is not printed in its place, such as a macro. */
+        SILENT,
+        END,
+        SET,
+        INCLUDE,
+        /** It prints nothing. */
+        OTHER
+    }
+
+    /** All of a template. What is never closed is text. */
+    static List<Tag> in(String text, Language language) {
+        List<Tag> tags = new ArrayList<>();
+        Matcher openings = (language == Language.JINJA ? OF_JINJA : OF_TERRAFORM).matcher(text);
+        int done = 0;
+        for (int at = 0; at < text.length() && openings.find(at); at = Math.max(done, openings.end())) {
+            String opening = openings.group();
+            int start = openings.start();
+            if (opening.length() == 3) {
+                tags.add(new Tag(Kind.TEXT, text.substring(done, start) + opening.substring(1), done));
+                done = openings.end();
+                continue;
+            }
+            String closing = closing(opening);
+            int stop = find(text, openings.end(), closing, language);
+            if (stop < 0) {
+                continue;
+            }
+            String code = text.substring(openings.end(), stop);
+            String before = text.substring(done, start);
+            tags.add(new Tag(Kind.TEXT, code.matches("(?s)[-~].*") ? before.stripTrailing() : before, done));
+            done = stop + closing.length();
+            while (code.matches("(?s).*[-~]") && done < text.length() && Character.isWhitespace(text.charAt(done))) {
+                done++;
+            }
+            code = code.replaceAll("^[-+~]|[-+~]$", "").strip();
+            Matcher raw = END_OF_RAW.matcher(text);
+            if (opening.equals("{%") && code.equals("raw") && raw.find(done)) {
+                tags.add(new Tag(Kind.TEXT, text.substring(done, raw.start()), done));
+                done = raw.end();
+            } else if (!opening.equals("{#")) {
+                tags.add(of(opening, code, start));
+            }
+        }
+        tags.add(new Tag(Kind.TEXT, text.substring(done), done));
+        return tags;
+    }
+
+    private static String closing(String opening) {
+        return switch (opening) {
+            case "{{" -> "}}";
+            case "{%" -> "%}";
+            case "{#" -> "#}";
+            case "<%" -> "%>";
+            default -> "}";
+        };
+    }
+
+    /** Outside of strings and braces; -1 if it does not come soon. */
+    private static int find(String text, int from, String closing, Language language) {
+        String near = text.substring(from, Math.min(text.length(), from + LONGEST));
+        int braces = 0;
+        for (int at = 0; at < near.length() && !closing.equals("#}"); at++) {
+            char next = near.charAt(at);
+            if (braces == 0 && near.startsWith(closing, at)) {
+                return from + at;
+            } else if (next == '\\') {
+                at++;
+            } else if (next == '"' || (next == '\'' && language == Language.JINJA)) {
+                at = Expression.endOfString(near, at, language);
+            } else if (next == '{' || next == '}') {
+                braces += next == '{' ? 1 : -1;
+            }
+        }
+        return near.contains(closing) ? from + near.indexOf(closing) : -1;
+    }
+
+    private static Tag of(String opening, String code, int start) {
+        Matcher words = STATEMENT.matcher(code);
+        String first = words.matches() ? words.group(1) : "";
+        String rest = words.group(2);
+        return switch (opening) {
+            case "${" -> new Tag(Kind.VALUE, code, start);
+            case "{{" ->
+                first.matches("if|else|else if|range|with|end") && rest.matches("(?s)([.$(\\w].*)?")
+                        ? new Tag(kindOf(first), withoutSign(rest), start)
+                        : new Tag(Kind.VALUE, withoutSign(code), start);
+            case "<%" -> {
+                if (code.startsWith("=")) {
+                    yield new Tag(Kind.VALUE, withoutSign(code.substring(1).strip()), start);
+                }
+                yield code.matches("(?s)unless .*|.*\\bdo\\s*(\\|.*\\|)?")
+                        ? new Tag(Kind.IF, "", start)
+                        : new Tag(kindOf(first), withoutSign(rest), start);
+            }
+            default -> {
+                boolean isSilent = first.matches("macro|call") || (first.equals("set") && !rest.contains("="));
+                boolean isPlain = first.matches("(end)?(block|with|autoescape|filter)");
+                yield new Tag(isSilent ? Kind.SILENT : isPlain ? Kind.OTHER : kindOf(first), rest, start);
+            }
+        };
+    }
+
+    private static Kind kindOf(String word) {
+        return switch (word) {
+            case "if", "with" -> Kind.IF;
+            case "elif", "elsif", "else if" -> Kind.ELSE_IF;
+            case "else" -> Kind.ELSE;
+            case "for", "range" -> Kind.FOR;
+            case "set" -> Kind.SET;
+            case "include" -> Kind.INCLUDE;
+            default -> word.startsWith("end") ? Kind.END : Kind.OTHER;
+        };
+    }
+
+    /** Go has a dot before a name, and Ruby an at sign. */
+    private static String withoutSign(String code) {
+        return code.replaceFirst("^[.@](?=\\w)", "");
+    }
+
+    boolean opens() {
+        return kind == Kind.IF || kind == Kind.FOR || kind == Kind.SILENT;
+    }
+}

@@ -1,0 +1,132 @@
+package io.nonet.topology.internal.template;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.nonet.topology.internal.Hole;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The values of templates are JSON. One that is unknown is a text with a {@link Hole}, so whatever is made of it has the hole, too. */
+final class Values {
+    /** In a list of hosts, any number of further ones. */
+    static final JsonNode OTHER_HOSTS = text(Hole.of("inventory_file"));
+
+    private Values() {}
+
+    static JsonNode text(String text) {
+        return new TextNode(text);
+    }
+
+    static JsonNode truth(boolean value) {
+        return BooleanNode.valueOf(value);
+    }
+
+    static JsonNode number(long value) {
+        return JsonNodeFactory.instance.numberNode(value);
+    }
+
+    static ArrayNode list(List<? extends JsonNode> items) {
+        return JsonNodeFactory.instance.arrayNode().addAll(items);
+    }
+
+    static ObjectNode map() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    /** The elements of a list, or the values of a map. */
+    static List<JsonNode> items(JsonNode value) {
+        List<JsonNode> items = new ArrayList<>();
+        value.forEach(items::add);
+        return items;
+    }
+
+    static List<JsonNode> keys(JsonNode map) {
+        return map.properties().stream().map(entry -> text(entry.getKey())).toList();
+    }
+
+    /** A list as it is, and anything else as a list of one. */
+    static List<JsonNode> oneOrMany(JsonNode value) {
+        if (value.isMissingNode() || value.isNull()) {
+            return List.of();
+        }
+        return value.isArray() ? items(value) : List.of(value);
+    }
+
+    /** What depends on these values in a way that cannot be computed. */
+    static JsonNode unknown(JsonNode... causes) {
+        Set<String> names = new LinkedHashSet<>();
+        for (JsonNode cause : causes) {
+            names.addAll(Hole.namesIn(print(cause)));
+        }
+        return text(Hole.of(names));
+    }
+
+    /** A list or a map is known even if an element is not. */
+    static boolean isUnknown(JsonNode value) {
+        return value.isTextual() && Hole.isIn(value.asText());
+    }
+
+    static boolean hasUnknown(JsonNode value) {
+        return Hole.isIn(print(value));
+    }
+
+    static boolean isUndefined(JsonNode value) {
+        return value.isTextual() && Hole.isUndefined(value.asText());
+    }
+
+    /** Empty if it is unknown. */
+    static Optional<Boolean> holds(JsonNode value) {
+        if (isUnknown(value)) {
+            return Optional.empty();
+        }
+        if (value.isTextual()) {
+            return Optional.of(!value.asText().isEmpty());
+        }
+        return Optional.of(value.isContainerNode() ? !value.isEmpty() : value.asBoolean() || value.asDouble() != 0);
+    }
+
+    static String print(JsonNode value) {
+        if (value.isNull()) {
+            return "";
+        }
+        return value.isContainerNode() ? value.toString() : value.asText();
+    }
+
+    /** Tools turn texts into numbers and truth values at many places, so {@code "3"} is {@code 3} here. */
+    static JsonNode areEqual(JsonNode one, JsonNode other) {
+        if (hasUnknown(one) || hasUnknown(other)) {
+            return unknown(one, other);
+        }
+        return truth(
+                (one.isBoolean() || other.isBoolean())
+                        ? print(one).equalsIgnoreCase(print(other))
+                        : one.isNull() == other.isNull() && print(one).equals(print(other)));
+    }
+
+    static JsonNode contains(JsonNode whole, JsonNode part) {
+        if (isUnknown(whole) || hasUnknown(part)) {
+            return unknown(whole, part);
+        }
+        if (!whole.isArray()) {
+            return truth(
+                    whole.isObject() ? whole.has(print(part)) : print(whole).contains(print(part)));
+        }
+        List<JsonNode> known =
+                items(whole).stream().filter(item -> !item.equals(OTHER_HOSTS)).toList();
+        if (known.stream().anyMatch(item -> areEqual(item, part).asBoolean())) {
+            return truth(true);
+        }
+        return hasUnknown(list(known)) ? unknown(whole) : truth(false);
+    }
+
+    static JsonNode not(JsonNode value) {
+        return holds(value).map(holds -> truth(!holds)).orElseGet(() -> unknown(value));
+    }
+}

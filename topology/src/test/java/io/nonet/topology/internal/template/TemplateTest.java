@@ -1,0 +1,148 @@
+package io.nonet.topology.internal.template;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.Hole;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TemplateTest {
+    private static final JsonNode VALUES = YamlValues.read("""
+            is_on: yes
+            three: 3
+            role: server
+            hosts: [a, b]
+            meta: {rack: r1}
+            grace: "{{ three * 10 }}s"
+            again: "{{ again }}"
+            secret: !vault |
+              abc
+            """);
+
+    private static List<Line> fill(String text, Language language) {
+        Scope scope = new Scope(Map.of(), (name, inner) -> Optional.ofNullable(VALUES.get(name))
+                .map(value -> HostVariables.filled(value, inner)));
+        return Template.fill(Line.of(text), language, scope);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', quoteCharacter = '`', textBlock = """
+            JINJA ¦ {{ grace }} ¦ 30s
+            JINJA ¦ {{ nothing | default('9s') }} {{ three | default(1) }} ¦ 9s 3
+            JINJA ¦ {{ (role == 'server' and is_on) | lower }} ¦ true
+            JINJA ¦ {{ 'x' if role in ['client', 'both'] else hosts | length // 2 + 1 }} ¦ 2
+            JINJA ¦ {{ nothing is defined }} {{ meta.rack is not defined }} ¦ false false
+            JINJA ¦ [{% for h in hosts %}"{{ h }}"{% if not loop.last %},{% endif %}{% endfor %}] ¦ ["a","b"]
+            JINJA ¦ {% for k, v in meta.items() %}{{ k }}={{ v }}{% endfor %} ¦ rack=r1
+            JINJA ¦ {% set n = three + 2 %}{{ n }}{# no #}{% raw %}{{ ip }}{% endraw %} ¦ 5{{ ip }}
+            JINJA ¦ {{ nothing and false }} {{ nothing or three }} ¦ false *
+            JINJA ¦ a = {% if nothing %}1{% else %}2{% endif %} ¦ a = *
+            JINJA ¦ {{ secret | default('1s') }} {{ again }} {{ lookup('pipe', 'id') }} ¦ * * *
+            JINJA ¦ {{ GetInterfaceIP "eth0" }} <%= @three %> {{ .role }} ¦ * 3 server
+            TERRAFORM ¦ ${is_on ? "${three}s" : "no"} $${kept} ¦ 3s ${kept}
+            TERRAFORM ¦ %{ for i, h in hosts ~} ${i}${h}%{ endfor } ${join("-", hosts)} ¦ 0a1b a-b
+            TERRAFORM ¦ %{ if !is_on || three > 3 }x%{ else }y%{ endif } ${file("/etc/passwd")} ¦ y *
+            """)
+    void computesWhatIsKnownAndLeavesAHoleForTheRest(Language language, String template, String filled) {
+        assertThat(Hole.shown(Line.join(fill(template, language)))).isEqualTo(filled);
+    }
+
+    @Test
+    void keepsBothBranchesOfAnUnknownConditionWithTheirLines() {
+        List<Line> lines = fill("a\n{% if x %}\nb\n{% else %}\nc\n{% endif %}\nd", Language.JINJA);
+
+        assertThat(lines.stream().filter(line -> !line.text().isEmpty()))
+                .containsExactly(
+                        new Line("a", 1, Set.of()),
+                        new Line("b", 3, Set.of("x")),
+                        new Line("c", 5, Set.of("x")),
+                        new Line("d", 7, Set.of()));
+    }
+
+    @Test
+    @Timeout(20)
+    void endlessWorkBecomesAHole() {
+        String loops = "{% for h in hosts %}".repeat(40) + "x" + "{% endfor %}".repeat(40);
+        String doubling = "{% set s = role %}" + "{% set s = s ~ s %}".repeat(60) + "{{ s }}";
+
+        for (String template :
+                List.of(loops, doubling, "{{ " + "(".repeat(1500) + "1 }}", "{% if is_on %}".repeat(5000))) {
+            assertThat(Hole.isIn(Line.join(fill(template, Language.JINJA)))).isTrue();
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void anyFolderGivesAClusterOrAMessage() {
+        List<String> pieces = List.of(
+                "{{",
+                "}}",
+                "{%",
+                "%}",
+                "${",
+                "%{",
+                "}",
+                "{",
+                "[",
+                "]",
+                "(",
+                ")",
+                "\"",
+                "'",
+                "\n",
+                "\n",
+                " ",
+                " if ",
+                " else ",
+                " endif ",
+                " for x in ",
+                " endfor ",
+                "x",
+                "|",
+                ".",
+                ",",
+                "=",
+                "-",
+                "\\",
+                "$",
+                "#",
+                "<<EOF\n",
+                "\nEOF\n",
+                "cat > /etc/nomad.d/a.hcl ",
+                "server { enabled = true }\n",
+                "client {\n",
+                "data_dir = ",
+                "- hosts: all\n",
+                "  content: |\n",
+                "templatefile(\"nomad.tpl\", ",
+                "echo '");
+        List<String> names = List.of("nomad.hcl.j2", "nomad.tpl", "main.tf", "nomad.sh", "site.yml", "hosts");
+        Random random = new Random(1);
+        int clusters = 0;
+        for (int round = 0; round < 1000; round++) {
+            Map<String, String> files = names.stream()
+                    .collect(Collectors.toMap(name -> name, name -> random.ints(random.nextInt(12), 0, pieces.size())
+                            .mapToObj(pieces::get)
+                            .collect(Collectors.joining())));
+            try {
+                clusters +=
+                        Topology.builder().like("ours", files).build().like().isPresent() ? 1 : 0;
+            } catch (TopologyException e) {
+                assertThat(Hole.isIn(e.getMessage())).as(e.getMessage()).isFalse();
+            }
+        }
+        assertThat(clusters).isPositive();
+    }
+}
