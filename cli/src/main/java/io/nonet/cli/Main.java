@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.cli.trial.RehearseCommand;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliCommand;
@@ -126,6 +127,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("heal", HealCommand::new);
         COMMANDS.put("faults", FaultsCommand::new);
         COMMANDS.put("try", TryCommand::new);
+        COMMANDS.put("rehearse", RehearseCommand::new);
         COMMANDS.put("init", InitCommand::new);
         COMMANDS.put("scenario", ScenarioCommand::new);
         COMMANDS.put("bug", BugCommand::new);
@@ -242,7 +244,7 @@ public final class Main implements Callable<Integer> {
                 .add("Launch and remove a cluster", "up status list stop start down sweep")
                 .add("Work with it", "env ui dashboard exec logs cp image forward load")
                 .add("Break and heal it", "partition slow loss disk starve kill pause resume restart seal faults heal")
-                .add("Operate it", "drain upgrade configure node snapshot rotate")
+                .add("Operate it", "rehearse drain upgrade configure node snapshot rotate")
                 .add("Test your jobs", "try init")
                 .add("Set up Nonet", "doctor selftest versions completion help")
                 .arrangeCommands(line);

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import java.util.LinkedHashMap;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.MutualTls;
@@ -404,6 +405,16 @@ public final class Cluster implements AutoCloseable {
                         List.of(node.name(), "--" + agent.label(), version)),
                 () -> operations.requireRestartable(new AgentSystem(this, agent), List.of(node)),
                 new AgentUpgrade(this, node, agent, version, AgentRestart.START_LIMIT)::run);
+    }
+
+    /**
+     * Gives an agent the files and the version that its node has in another topology, for its next start. It checks and restarts nothing,
+     * and of {@link #topology} only the version follows. An older version does not start with the data of a newer one.
+     *
+     * @param from the topology whose files the agent has now
+     */
+    public void prepareRestart(NodeSpec node, Agent agent, Topology from, Topology to) {
+        NextStart.of(this, node, agent).prepare(from, to);
     }
 
     /** Records that an agent will run another version from its next start on. */

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.topology.Topology;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.Member;
@@ -126,18 +127,34 @@ public final class Snapshots {
      * @throws TopologyException if it has none, or as the other method does
      */
     public void restore(Path folder, ForeignJobs jobs) {
-        List<Path> files = Stream.of(Agent.values())
-                .map(agent -> file(folder, agent))
-                .filter(Files::exists)
-                .toList();
-        if (files.isEmpty()) {
-            throw SnapshotFile.wrong(folder, "it has neither consul.snap nor nomad.snap. Name the files themselves.");
-        }
         restore(
-                files,
+                filesIn(folder, "Name the files themselves."),
                 Optional.of(folder.resolve(KEYSTORE)).filter(Files::isDirectory),
                 jobs,
                 new VaultStorage(cluster, folder)::restore);
+    }
+
+    private static List<Path> filesIn(Path folder, String remedy) {
+        List<Path> files = Stream.of(Agent.values()).map(agent -> file(folder, agent)).filter(Files::exists).toList();
+        if (files.isEmpty()) {
+            throw SnapshotFile.wrong(folder, "it has neither consul.snap nor nomad.snap. " + remedy);
+        }
+        return files;
+    }
+
+    /**
+     * Checks a folder of snapshots as far as that needs no cluster.
+     *
+     * @throws TopologyException if it has none, or one is damaged, too new for this topology, or of an agent that it lacks
+     */
+    public static void requireRestorable(Path folder, Topology topology) {
+        for (Path path : filesIn(folder, "Name a folder with one or both.")) {
+            SnapshotFile snapshot = SnapshotFile.read(path, Set.of());
+            if (!topology.agents().contains(snapshot.agent())) {
+                throw SnapshotFile.wrong(path, "the cluster has no " + snapshot.agent().title() + ".");
+            }
+            requireNotNewer(snapshot, topology);
+        }
     }
 
     /**
@@ -165,7 +182,9 @@ public final class Snapshots {
                 throw SnapshotFile.wrong(
                         path, "it is the second snapshot of " + snapshot.agent().title() + ". Name only one.");
             }
-            requireNotNewer(snapshot);
+            // Throws if the cluster lacks that agent.
+            var unused = snapshot.agent() == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
+            requireNotNewer(snapshot, cluster.topology());
         }
         List<String> arguments = new ArrayList<>();
         files.forEach(path -> arguments.add(path.toAbsolutePath().toString()));
@@ -209,11 +228,10 @@ public final class Snapshots {
         }
     }
 
-    private void requireNotNewer(SnapshotFile snapshot) {
+    private static void requireNotNewer(SnapshotFile snapshot, Topology topology) {
         Agent agent = snapshot.agent();
-        AgentSystem system = agent == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
-        for (NodeSpec server : system.servers()) {
-            String own = cluster.topology().versions(server).of(agent);
+        for (NodeSpec server : topology.nodes(agent.servers())) {
+            String own = topology.versions(server).of(agent);
             snapshot.version()
                     .map(version -> version.major() + "." + version.minor() + ".")
                     .filter(release -> !VersionNumber.of(own).isAtLeast(release + "0"))

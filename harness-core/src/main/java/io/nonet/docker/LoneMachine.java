@@ -34,7 +34,6 @@ public final class LoneMachine implements AutoCloseable {
         NodeSpec node = new NodeSpec("lone", Role.NOMAD_SERVER);
         // The image names certificates that only the nodes of a cluster have.
         String environment = NodeFiles.versionVariable(Agent.NOMAD) + "=" + versions.nomad()
-                + "\n" + NodeFiles.versionVariable(Agent.CONSUL) + "=" + versions.consul()
                 + "\nunset NOMAD_ADDR NOMAD_CACERT NOMAD_CLIENT_CERT NOMAD_CLIENT_KEY\n"
                 // A quarter of the time of so short a command would go into collecting garbage.
                 + "export GOGC=800\n";

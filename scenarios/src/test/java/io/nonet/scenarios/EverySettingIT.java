@@ -135,7 +135,7 @@ class EverySettingIT {
                 "", "datacenter = \"x\"\nautopilot { max_trailing_logs = 1 server_stabilization_time = \"1s\" }"));
 
         assertThat(same.differences()).isEmpty();
-        assertThat(same.unreported()).allMatch(key -> key.matches("telemetry.prefix_filter|ui|client.template.wait.*"));
+        assertThat(same.unreported()).allMatch(key -> key.matches("telemetry.prefix_filter|client.template.wait.*"));
         assertThat(new ReportedSettings(agent, other, report, GoDuration::parse).differences())
                 .hasSize(3);
     }

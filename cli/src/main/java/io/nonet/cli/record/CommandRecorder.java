@@ -42,7 +42,7 @@ public final class CommandRecorder {
 
     /** These lead past the record, or have runs of their own. Only their start and their end are recorded. */
     private static final Set<String> TRACED =
-            Set.of("env", "ui", "forward", "try", "scenario", "torture", "bug", "selftest", "down");
+            Set.of("env", "ui", "forward", "try", "rehearse", "scenario", "torture", "bug", "selftest", "down");
 
     /** After these, logs or allocations may be out of reach. */
     private static final Set<String> DESTRUCTIVE = Set.of("stop", "down", "node", "snapshot");

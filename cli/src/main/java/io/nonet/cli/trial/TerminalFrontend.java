@@ -18,9 +18,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Shows the trials of {@code nonet try} on the terminal. */
-record TerminalFrontend(CliContext context, TrialProgress.Detail detail) implements Frontend {
+record TerminalFrontend(CliContext context, TrialProgress.Detail detail, String name) implements Frontend {
     TerminalFrontend(CliContext context, boolean isVerbose) {
-        this(context, isVerbose ? TrialProgress.Detail.STEPS : TrialProgress.Detail.ROUNDS);
+        this(context, isVerbose ? TrialProgress.Detail.STEPS : TrialProgress.Detail.ROUNDS, "try");
+    }
+
+    /** The same for another command that runs trials. */
+    TerminalFrontend of(String command) {
+        return new TerminalFrontend(context, detail, command);
     }
 
     @Override
@@ -30,7 +35,7 @@ record TerminalFrontend(CliContext context, TrialProgress.Detail detail) impleme
 
     @Override
     public Frontend silent() {
-        return new TerminalFrontend(context, TrialProgress.Detail.NONE);
+        return new TerminalFrontend(context, TrialProgress.Detail.NONE, name);
     }
 
     @Override
@@ -66,6 +71,6 @@ record TerminalFrontend(CliContext context, TrialProgress.Detail detail) impleme
 
     @Override
     public String command(List<String> words) {
-        return "./nonet try " + HumanText.commandLine(words);
+        return "./nonet " + name + " " + HumanText.commandLine(words);
     }
 }

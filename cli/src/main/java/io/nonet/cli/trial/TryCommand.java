@@ -207,7 +207,7 @@ public final class TryCommand extends CliCommand {
             if (cloud.isChosen()) {
                 return tryOnDroplets(pipeline, context, this::tell, results -> finish(results, list));
             }
-            return dryRun ? finishDryRun(pipeline.examineAll(), list) : finish(pipeline.tryOne(this::tell), list);
+            return dryRun ? finishDryRun(pipeline.examineAll(), list) : finish(pipeline.tryEach(this::tell), list);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.nonet.cluster.internal;
 
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.topology.Agent;
@@ -39,7 +41,7 @@ public final class AgentValidation {
                 continue;
             }
             String wouldNot = agent.title() + " " + versions.of(agent) + " would not start with ";
-            KeyCheck check = new KeyCheck(topology, agent, files -> refusal(machine, agent, files));
+            KeyCheck check = new KeyCheck(topology, agent, files -> run(machine, agent, versions.of(agent), files));
             check.refusedValues(nodes).ifPresent(words -> {
                 throw new TopologyException(
                                 topology.like().orElseThrow().folder(), "settings that the agent accepts", words)
@@ -53,7 +55,22 @@ public final class AgentValidation {
         return warnings;
     }
 
-    private static Optional<String> refusal(Machine machine, Agent agent, Map<String, String> files) {
+    /**
+     * Why an agent would not start with the user's files, for whatever reason.
+     *
+     * @param machine has the program of the topology's version
+     * @param counts which refused keys do
+     */
+    public static Optional<String> refusal(Machine machine, Agent agent, Topology topology, Predicate<String> counts) {
+        String version = topology.versions().of(agent);
+        KeyCheck check = new KeyCheck(topology, agent, files -> run(machine, agent, version, files));
+        String keys = check.refusedKeys().stream().filter(key -> counts.test(key.substring(key.lastIndexOf(' ') + 1))).collect(Collectors.joining(", "));
+        return (keys.isEmpty() ? check.refusedValues(topology.nodes(agent)) : Optional.of("it does not know these keys: " + keys))
+                .map(words -> agent.title() + " " + version + " would not start with " + topology.like().orElseThrow().folder() + ": " + words);
+    }
+
+    private static Optional<String> run(Machine machine, Agent agent, String version, Map<String, String> files) {
+        String program = "/opt/" + agent.label() + "/" + version + "/" + agent.label();
         machine.run(LIMIT, "cannot remove the files of a validation", List.of("rm", "-rf", FOLDER));
         machine.write(files.entrySet().stream()
                 .map(file -> new MachineFile(FOLDER + "/" + file.getKey(), file.getValue(), NodeFiles.SECRET))
@@ -61,8 +78,8 @@ public final class AgentValidation {
         ExecResult result = machine.exec(
                 LIMIT,
                 agent == Agent.CONSUL
-                        ? List.of("consul", "validate", "-quiet", FOLDER)
-                        : List.of("nomad", "config", "validate", FOLDER));
+                        ? List.of(program, "validate", "-quiet", FOLDER)
+                        : List.of(program, "config", "validate", FOLDER));
         return result.succeeded()
                 ? Optional.empty()
                 : Optional.of((result.stdout() + result.stderr())

@@ -107,6 +107,16 @@ public enum FindingType {
                     + " healthy. The text says which.",
             "A canary needs room beside the old instances, which a static port or `distinct_hosts` may deny it. If"
                     + " Nomad gave up on instances that are only slow to start, raise `healthy_deadline`."),
+    UNSAFE_CHANGE(
+            Gravity.LASTING,
+            Accept.NO,
+            "A step of a rehearsal has failed: an agent would not start or did not come back, work could not start again, the stored state differs, or a setting had no effect.",
+            "The text names the step, and the settings or versions that differ. Correct the change, and rehearse it again."),
+    NO_WAY_BACK(
+            Gravity.LASTING,
+            Accept.NO,
+            "A step has failed while a rehearsal took its change back.",
+            "Do not count on going back in production. The text names the step."),
     LEFT_OVER(
             Gravity.LASTING,
             Accept.YES,
@@ -651,6 +661,15 @@ public enum FindingType {
             "Canaries got users' requests before their promotion.",
             "If they should not, give them `canary_tags` that your balancer ignores."),
     NOT_HIT(Gravity.NOTE, Accept.NO, "The disturbance hit no instance of this group.", "Aim at it with `--service`."),
+    CHANGE(Gravity.NOTE, Accept.NO, "The text names the settings and versions that a rehearsal has changed, or what the vendor says against them.", "Check that you meant to change them."),
+    NOT_REHEARSED(
+            Gravity.NOTE,
+            Accept.NO,
+            "These settings differ, and the cluster did not get them. Nonet replaces addresses, certificates and tokens, and cannot change the roles of running nodes.",
+            "The result says nothing about them. Test them in another way."),
+    FAILS_ANYWAY(Gravity.NOTE, Accept.NO, "The job has these findings whenever its instances are replaced, so they do not count against a change.", "`nonet try` tells more about them."),
+    WAY_BACK(Gravity.NOTE, Accept.NO, "The text says what is lost by going back to the old versions, which needs the snapshot from before the upgrade.", "Save a snapshot just before you upgrade."),
+    RUNBOOK(Gravity.NOTE, Accept.NO, "The text has the steps of a rehearsal in their order.", "Take the same steps in production."),
     PLAN(
             Gravity.NOTE,
             Accept.NO,

@@ -1,5 +1,7 @@
 package io.nonet.pipeline.internal;
 
+import io.nonet.trial.internal.change.PlannedChange;
+import io.nonet.pipeline.internal.request.ChangeRequest;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
@@ -66,11 +68,17 @@ public final class Pipeline implements AutoCloseable {
     private final Frontend frontend;
     private final OldFiles git = new OldFiles();
     private Optional<CommandReport> report = Optional.empty();
+    private Optional<ChangeRequest> change = Optional.empty();
 
     public Pipeline(JobList list, Frontend frontend) {
         this.list = list;
         this.host = list.host();
         this.frontend = frontend;
+    }
+
+    /** Makes each of its trials the rehearsal of a change. */
+    public void rehearse(ChangeRequest asked) {
+        change = Optional.of(asked);
     }
 
     /** Tells of each job whether it can run, and launches no cluster. */
@@ -114,16 +122,18 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Tries the only job, on clusters of its own.
+     * Tries one job after the other, each on clusters of its own.
      *
      * @param tell gets its outcome before any logs are saved
      */
-    public JobResults tryOne(Consumer<TrialOutcome> tell) {
+    public JobResults tryEach(Consumer<TrialOutcome> tell) {
         JobResults results = new JobResults(list, false);
-        ReadJob job = readOne();
-        Instant began = host.clock().instant();
-        TrialOutcome outcome = fitAndRun(job, List.of(), TrialRunner::withoutNeedlessRepeats, tell);
-        results.tried(job, outcome, Duration.between(began, host.clock().instant()));
+        for (JobEntry entry : list.jobs()) {
+            ReadJob job = read(entry);
+            Instant began = host.clock().instant();
+            TrialOutcome outcome = fitAndRun(job, List.of(), TrialRunner::withoutNeedlessRepeats, tell);
+            results.tried(job, outcome, Duration.between(began, host.clock().instant()));
+        }
         return results;
     }
 
@@ -142,7 +152,7 @@ public final class Pipeline implements AutoCloseable {
             Function<FittedJob, T> launch) {
         ReadJob job = readOne();
         ParsedJobs parsed = parse(job);
-        Optional<TrialOutcome> refusal = refusal(job, parsed);
+        Optional<TrialOutcome> refusal = ChangeCheck.outcome(host, job).or(() -> refusal(job, parsed));
         if (refusal.isPresent()) {
             tell.accept(refusal.get());
             JobResults results = new JobResults(list, false);
@@ -156,7 +166,7 @@ public final class Pipeline implements AutoCloseable {
         return launch.apply(fitted);
     }
 
-    /** Tries such a job on that cluster. Otherwise as {@link #tryOne}. */
+    /** Tries such a job on that cluster. Otherwise as {@link #tryEach}. */
     public JobResults tryOn(String cluster, FittedJob fitted, Consumer<TrialOutcome> tell) {
         JobResults results = new JobResults(list, false);
         Instant began = host.clock().instant();
@@ -196,7 +206,7 @@ public final class Pipeline implements AutoCloseable {
         FittedJob fitted;
         try {
             ParsedJobs parsed = parse(job);
-            Optional<TrialOutcome> refusal = refusal(job, parsed);
+            Optional<TrialOutcome> refusal = ChangeCheck.outcome(host, job).or(() -> refusal(job, parsed));
             if (refusal.isPresent()) {
                 tell.accept(refusal.get());
                 return refusal.get();
@@ -246,8 +256,18 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private ReadJob readOne() {
+        return read(list.jobs().get(0));
+    }
+
+    private ReadJob read(JobEntry entry) {
         try {
-            return list.read(list.jobs().get(0), git);
+            ReadJob job = list.read(entry, git);
+            if (change.isEmpty()) {
+                return job;
+            }
+            PlannedChange planned = change.get().from(job.cluster().base(), job.cluster().fitting().choice());
+            planned.requirePossible();
+            return job.with(job.request().rehearsing(planned));
         } catch (Refusal e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new JobFileException(Story.reason(e));
         }
@@ -311,8 +331,7 @@ public final class Pipeline implements AutoCloseable {
                 job.with(job.request().forJobs(parsed, cluster.topology())),
                 parsed,
                 cluster,
-                launched -> frontend.command(Stream.concat(list.words(job, launched).stream(), moreWords.stream())
-                        .toList()));
+                launched -> frontend.command(Stream.of(list.words(job, launched), change.map(ChangeRequest::words).orElse(List.of()), moreWords).flatMap(List::stream).toList()));
     }
 
     /** Whether its file shows that it cannot start. A job whose failed start is accepted keeps that finding. */
@@ -345,7 +364,7 @@ public final class Pipeline implements AutoCloseable {
     private CommandReport beginReport() {
         if (report.isEmpty()) {
             String job = list.jobs().size() == 1 ? " " + list.jobs().get(0).name() : "";
-            report = Optional.of(new CommandReport(host, "nonet try" + job));
+            report = Optional.of(new CommandReport(host, (change.isPresent() ? "nonet rehearse" : "nonet try") + job));
         }
         return report.get();
     }

@@ -127,7 +127,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
         return files;
     }
 
-    private Optional<Profile> nearest(Agent agent, String component, NodeSpec node) {
+    Optional<Profile> nearest(Agent agent, String component, NodeSpec node) {
         List<Predicate<NodeSpec>> likenesses = List.of(
                 other -> other.name().equals(node.name()) && other.client().equals(node.client()),
                 other -> other.roles().equals(node.roles()) && other.client().equals(node.client()),

@@ -29,7 +29,7 @@ public record AgentSettings(List<AgentSetting> all) {
     }
 
     /** The texts of those that Nonet writes, in the order of their names. */
-    static Map<String, String> files(Topology topology, NodeSpec node, Agent agent) {
+    public static Map<String, String> files(Topology topology, NodeSpec node, Agent agent) {
         NodeFiles.Secrets none = new NodeFiles.Secrets() {
             @Override
             public String gossipKey(Agent any) {

@@ -217,7 +217,9 @@ public record DerivedCluster(
         Map<Agent, List<AgentSetting>> keys = new EnumMap<>(Agent.class);
         files.forEach(file ->
                 keys.computeIfAbsent(file.agent(), any -> new ArrayList<>()).addAll(KeyCheck.doubtful(file)));
-        return new Withheld(values, keys);
+        Map<String, List<AgentSetting>> stated = new LinkedHashMap<>();
+        nodes.forEach((node, machine) -> machine.agents().forEach(user -> stated.put(user.agent().label() + " " + node.name(), user.settings().all())));
+        return new Withheld(values, keys, stated);
     }
 
     /** @param policy Consul's default one if the files have ACLs. Else {@code --acl} brings its own */

@@ -42,6 +42,7 @@ public final class ReportedSettings {
             "server", "ServerMode",
             "skip_leave_on_interrupt", "SkipLeaveOnInt",
             "telemetry.prometheus_retention_time", "Telemetry.PrometheusOpts.Expiration",
+            "ui", "UIConfig.Enabled",
             "xds.update_max_per_second", "XDSUpdateRateLimit");
 
     private static final List<String> OF_NOMAD = List.of(
@@ -118,6 +119,7 @@ public final class ReportedSettings {
         }
         return setting.text().matches("0[a-z]*|-.*")
                 || (setting.key().equals("bootstrap_expect") && setting.text().equals("1"))
+                || (setting.key().equals("ui") && all.has("ui_config.enabled"))
                 || (setting.key().equals("enable_local_script_checks") && all.isOn("enable_script_checks", false));
     }
 

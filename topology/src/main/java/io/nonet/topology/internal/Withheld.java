@@ -17,12 +17,13 @@ import java.util.function.UnaryOperator;
  * @param values for each derived node by its name: masked metadata, and a {@link Hole} for each name that a template lacks. Their keys are
  *     such as {@code client.meta.zone} and {@code datacenter}
  * @param doubtfulKeys those that only the agent itself can tell from a typo, without their values
+ * @param stated all settings of each kind of agent, by its label and the name of its first node
  */
-public record Withheld(Map<String, Map<String, String>> values, Map<Agent, List<AgentSetting>> doubtfulKeys) {
+public record Withheld(Map<String, Map<String, String>> values, Map<Agent, List<AgentSetting>> doubtfulKeys, Map<String, List<AgentSetting>> stated) {
     /** Begins the value that a node has in place of masked metadata. */
     public static final String MASK = "replaced-by-nonet";
 
-    static final Withheld NOTHING = new Withheld(Map.of(), Map.of());
+    static final Withheld NOTHING = new Withheld(Map.of(), Map.of(), Map.of());
 
     private static final String META = "client.meta.";
 
@@ -41,6 +42,11 @@ public record Withheld(Map<String, Map<String, String>> values, Map<Agent, List<
     public Withheld {
         values = Map.copyOf(values);
         doubtfulKeys = Map.copyOf(doubtfulKeys);
+        stated = Map.copyOf(stated);
+    }
+
+    List<AgentSetting> stated(AgentProfiles.Profile profile) {
+        return stated.getOrDefault(profile.agent().label() + " " + profile.nodes().get(0).name(), List.of());
     }
 
     /** The same cluster, whose clients have the chosen values. */

@@ -85,7 +85,11 @@ public enum Disturbance {
     /** Vault is down for longer than templates try to read their secrets again. */
     LOST_VAULT,
     /** A value changes in each secret that templates read.  */
-    CHANGED_SECRET;
+    CHANGED_SECRET,
+    /** The agents get other files or versions. Only {@link Trial#rehearse} has it, so it cannot be chosen. */
+    CHANGE,
+    /** Then they get the old ones again. */
+    WAY_BACK;
 
     private static final String ALL = "all";
     private static final String NONE = "none";
@@ -104,6 +108,10 @@ public enum Disturbance {
     /** For example {@code killed-task}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private boolean canBeChosen() {
+        return this != CHANGE && this != WAY_BACK;
     }
 
     /** What it needs and a topology lacks, such as {@code 2 nomad-clients}: a client to move to, or servers that elect another leader. */
@@ -126,7 +134,7 @@ public enum Disturbance {
         }
         Set<String> wanted =
                 Arrays.stream(list.split(",", -1)).map(String::strip).collect(Collectors.toSet());
-        List<String> known = Arrays.stream(values()).map(Disturbance::label).toList();
+        List<String> known = Arrays.stream(values()).filter(Disturbance::canBeChosen).map(Disturbance::label).toList();
         wanted.stream()
                 .filter(word -> !word.equals(ALL) && !word.equals(BASIC) && !known.contains(word))
                 .findFirst()
@@ -135,6 +143,7 @@ public enum Disturbance {
                             + ", " + String.join(", ", known) + ", found '" + word + "'");
                 });
         return Arrays.stream(values())
+                .filter(Disturbance::canBeChosen)
                 .filter(one -> wanted.contains(ALL)
                         || (wanted.contains(BASIC) && USUAL.contains(one))
                         || wanted.contains(one.label()))

@@ -1,12 +1,14 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.observe.Verdict;
+import io.nonet.trial.internal.run.Ending;
+import io.nonet.trial.internal.change.PlannedChange;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.trial.internal.fix.Change;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.fix.FoundChanges;
 import io.nonet.trial.internal.fix.SameCluster;
@@ -34,7 +36,7 @@ import java.util.function.Function;
  * result.requireSurvived();
  * }</pre>
  *
- * <p>Each method but {@code run} and {@code fix} changes this trial and returns it. Not thread-safe. {@code docs/reference/verdict.md} says what a verdict means.
+ * <p>Each method but {@code run}, {@code rehearse} and {@code fix} changes this trial and returns it. Not thread-safe. {@code docs/reference/verdict.md} says what a verdict means.
  */
 public final class Trial {
 
@@ -239,6 +241,22 @@ public final class Trial {
     }
 
     /**
+     * Rehearses a change of the agents in place of the disturbances, as {@code nonet rehearse} does. The result has survived if the change
+     * is safe. Use a cluster of its own, such as that of {@code @NonetTest(fresh = true)}: a snapshot and the way back replace its state.
+     *
+     * @throws JobFileException as {@link #run(Cluster)} does, and if nothing differs
+     * @throws io.nonet.cluster.EnvironmentUnusableException for a downgrade, or a jump that the vendor does not support
+     */
+    public TrialResult rehearse(Cluster cluster, Change change) {
+        PlannedChange planned = change.on(cluster.topology());
+        planned.requirePossible();
+        TrialRequest request = builder.build().rehearsing(planned);
+        return planned.whyPointless()
+                .map(words -> new Ending(Verdict.INCONCLUSIVE, words).result(List.of(), List.of()))
+                .orElseGet(() -> TrialRun.run(request, one -> ParsedJobs.on(one, request), List.of(cluster)));
+    }
+
+    /**
      * Runs the trial, writes its advice into copies of the files, tries those, and keeps what helps. It changes no file on the disk. It
      * removes the jobs from the cluster after each trial, but not what they have written to host volumes.
      *
@@ -256,7 +274,7 @@ public final class Trial {
             return new FixResult(
                     fix.before.result(),
                     found.after().orElse(fix.before).result(),
-                    found.kept().stream().map(Change::advice).toList(),
+                    found.kept().stream().map(kept -> kept.advice()).toList(),
                     fix.files(found));
         }
     }

@@ -48,11 +48,16 @@ public record Host(
 
     /** Starts Docker, and builds the machine images of a cluster that it lacks. With {@code --no-install} it only says what is missing. */
     public void buildImages(Topology topology) {
+        buildImagesOnly(topology);
+        validate(topology);
+    }
+
+    /** The same without a look at the files of {@code --like}. */
+    public void buildImagesOnly(Topology topology) {
         prepare();
         if (!"no".equals(environment.get(INSTALL))) {
             engine.get().prepare(topology, messages);
         }
-        validate(topology);
     }
 
     /** Has the agents' programs check the files of {@code --like}, once. Without their image, as in a first dry run, it says that they have not. */

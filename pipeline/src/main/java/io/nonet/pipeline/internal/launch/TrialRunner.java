@@ -136,7 +136,7 @@ public final class TrialRunner {
      */
     public TrialOutcome run(Consumer<TrialOutcome> tell) {
         prepareImages();
-        host.say("Trying " + title() + " on "
+        host.say((request.change().isPresent() ? "Rehearsing the change with " : "Trying ") + title() + " on "
                 + running.map("cluster "::concat)
                         .orElse(Phrases.count(layout.shares().size(), "cluster"))
                 + " (seed " + request.seed() + ")");
@@ -231,9 +231,10 @@ public final class TrialRunner {
 
     private RecordedCluster begin(List<Disturbance> share, LaunchOrder.Turn turn) {
         int number = clusters.size() + 1;
-        String name = "try-" + jobs.get(0) + (jobs.size() == 1 ? "" : "-and-" + (jobs.size() - 1) + "-more")
+        String verb = request.change().isPresent() ? "rehearse" : "try";
+        String name = verb + "-" + jobs.get(0) + (jobs.size() == 1 ? "" : "-and-" + (jobs.size() - 1) + "-more")
                 + (number == 1 ? "" : "-cluster-" + number);
-        String title = "try " + title() + (number == 1 ? "" : ", cluster " + number);
+        String title = verb + " " + title() + (number == 1 ? "" : ", cluster " + number);
         Topology shape = layout.shape().apply(share);
         ClusterRun run = kept.isPresent()
                 ? kept.get().take(shape).begin(name, title, request.seed(), command)

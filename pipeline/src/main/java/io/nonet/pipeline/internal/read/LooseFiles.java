@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.trial.internal.run.SoundJob;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.settings.Settings;
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
 
 /** Job files on the command line. They run together, and a dry run examines each by itself. Not thread-safe. */
 public final class LooseFiles implements JobList {
+    private static final String OWN_JOB = "nonet-sound";
+
     private final Host host;
     private final Frontend frontend;
     private final Settings settings;
@@ -46,7 +49,7 @@ public final class LooseFiles implements JobList {
     /**
      * Reads all files, to find errors before a cluster is launched.
      *
-     * @param named the files and folders as the user has typed them
+     * @param named the files and folders as the user has typed them; none for a job of Nonet's
      */
     public LooseFiles(
             Host host, Frontend frontend, Settings given, TopologyChoice topology, List<Path> named, boolean isDryRun) {
@@ -62,7 +65,7 @@ public final class LooseFiles implements JobList {
         }
         this.jobs = isDryRun
                 ? paths.stream().map(path -> entry(nameOf(path), List.of(path))).toList()
-                : List.of(entry(named.get(0).toString(), paths));
+                : List.of(entry(named.isEmpty() ? OWN_JOB : named.get(0).toString(), paths));
         paths.forEach(this::readFile);
         if (isDryRun) {
             // A variable may be for one of the files only.
@@ -113,6 +116,10 @@ public final class LooseFiles implements JobList {
 
     @Override
     public ReadJob read(JobEntry entry, OldFiles git) {
+        if (entry.files().isEmpty()) {
+            host.say("nonet: no job was given, so a web service of Nonet's stands in for yours");
+            return new ReadJob(entry, new RequestReader(host, frontend).of(settings, List.of(SoundJob.anyFor(cluster.base()))).build(), cluster, List.of());
+        }
         String problem = unreadable.get(entry.files().get(0));
         if (problem != null) {
             throw new Refusal(FindingType.CANNOT_RUN, problem);

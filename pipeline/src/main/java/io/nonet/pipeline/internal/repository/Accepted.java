@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record Accepted(List<String> findings, List<String> against, String text, String reason, int line) {
     public static final List<String> DISTURBANCES =
-            Stream.of(Disturbance.values()).map(Disturbance::label).toList();
+            Disturbance.chosen("all").stream().map(Disturbance::label).toList();
 
     private static final Pattern SUBJECT = Pattern.compile("(?i)\\b(?:service|group|task) [\\w.-]*\\w");
 

@@ -22,7 +22,7 @@ public final class TrialKeys {
                             + " Default: basic, and those that the job files call for.")
             .among(Stream.concat(
                             Stream.of("all", "none", "basic"),
-                            Stream.of(Disturbance.values()).map(Disturbance::label))
+                            Disturbance.chosen("all").stream().map(Disturbance::label))
                     .toList());
 
     public static final Key FROM = Key.text(

@@ -54,6 +54,8 @@ final class ProblemTitle {
             case NOT_REPLACED -> "gets no healthy replacement";
             case REPLACED -> "is rescheduled needlessly";
             case STUCK_DRAIN -> "blocks a node drain";
+            case UNSAFE_CHANGE -> "runs on a cluster that the change harms";
+            case NO_WAY_BACK -> "runs on a cluster that cannot go back";
             case STUCK_UPDATE -> "does not finish its deployment";
             case LEFT_OVER -> "leaves a process or a service behind";
             case TEMPLATE_GAVE_UP -> "is killed when its template runs out of retries";

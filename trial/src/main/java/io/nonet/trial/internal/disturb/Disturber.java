@@ -54,6 +54,7 @@ public interface Disturber {
             case LOST_NOMAD -> new LostNomad();
             case LOST_VAULT -> new LostVault();
             case CHANGED_SECRET -> new ChangedSecret();
+            case CHANGE, WAY_BACK -> new Rehearsal.Unplanned();
         };
     }
 

@@ -1,5 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.jobs.Outlook;
+import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
@@ -127,6 +130,17 @@ final class JobUpdate {
                 .filter(found -> Set.of("failed", "cancelled").contains(found.status()))
                 .map(found -> "Nomad gave up on the new version: " + found.statusDescription())
                 .or(this::lackOfRoom);
+    }
+
+    /** Words once an instance of this version has failed, or will not get healthy. */
+    Optional<String> whyNeverHealthy(Outlook outlook) {
+        List<AllocationHealth> health = job.running.health();
+        return outlook.whyHopeless(health)
+                .or(() -> health.stream()
+                        .map(AllocationHealth::allocation)
+                        .filter(one -> runs(one) && one.desiredStatus().equals("run") && one.isEnded())
+                        .map(one -> Phrases.name(one) + " has failed")
+                        .findFirst());
     }
 
     /** Words if all instances are at rest, and Nomad cannot place the next one. */

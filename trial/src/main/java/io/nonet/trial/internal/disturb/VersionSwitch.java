@@ -71,7 +71,7 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
                 stage.notes.begins(job, new Phase("while the canaries ran", begin));
                 begin(stage, job, "after their promotion");
             }
-            return neverHealthy(job, update, outlook);
+            return update.whyNeverHealthy(outlook).map(words -> "The " + which + " version does not get healthy: " + words);
         });
         update.deployment().ifPresent(canaries::count);
         if (stage.notes.phases(job).isEmpty()) {
@@ -110,18 +110,6 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
 
     private static long now(Stage stage) {
         return stage.cluster.timeline().nanos();
-    }
-
-    /** Words once an instance of this version has failed, or will not get healthy. */
-    private Optional<String> neverHealthy(TrialJob job, JobUpdate update, Outlook outlook) {
-        List<AllocationHealth> health = job.running.health();
-        return outlook.whyHopeless(health)
-                .or(() -> health.stream()
-                        .map(AllocationHealth::allocation)
-                        .filter(one -> update.runs(one) && one.desiredStatus().equals("run") && one.isEnded())
-                        .map(one -> Phrases.name(one) + " has failed")
-                        .findFirst())
-                .map(words -> "The " + (isRelease ? "new" : "old") + " version does not get healthy: " + words);
     }
 
     /** What Nomad would do about a release that is stuck. */

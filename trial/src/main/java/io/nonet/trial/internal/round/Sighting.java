@@ -72,6 +72,21 @@ public sealed interface Sighting {
     /** A client has drained itself when its agent was stopped. */
     record DrainedItself(String client, boolean staysIneligible) implements Sighting {}
 
+    /** A rehearsal has rolled a change out, or has begun to. Each list has words. */
+    record ChangeMade(List<String> rehearsed, List<String> notRehearsed, List<String> warnings, List<String> steps) implements Sighting {}
+
+    /** One of its steps has failed. They count from 1. */
+    record StepFailed(int number, String step, String problem) implements Sighting {}
+
+    /** It has taken the change back, or has begun to. */
+    record WentBack(Optional<String> loses, List<String> steps, Optional<StepFailed> failure) implements Sighting {}
+
+    /** The ids of the findings that the job has without the change. */
+    record FailsAnyway(List<String> findings) implements Sighting {}
+
+    /** The way back has emptied the clients, which no job is to blame for. */
+    record Restored() implements Sighting {}
+
     /** Nonet has shortened timers of the clients. */
     record Shortened(String words) implements Sighting {}
 

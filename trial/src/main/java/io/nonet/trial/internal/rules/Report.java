@@ -33,6 +33,7 @@ public final class Report {
     private final Set<Class<?>> superseded = new HashSet<>();
     private final Set<Class<?>> withoutAdvice = new HashSet<>();
     private final Set<Finding> excused = new HashSet<>();
+    private final Set<String> disregarded = new HashSet<>();
     private Optional<String> reason = Optional.empty();
     private Class<?> current = Rule.class;
 
@@ -99,6 +100,11 @@ public final class Report {
 
     void supersedesAdviceOf(Class<?>... rules) {
         withoutAdvice.addAll(List.of(rules));
+    }
+
+    /** No finding with one of these ids counts, whichever rule has it. */
+    void disregard(List<String> ids) {
+        disregarded.addAll(ids);
     }
 
     /** Says why the result is inconclusive. */
@@ -207,7 +213,7 @@ public final class Report {
     }
 
     private Stream<Entry<Finding>> standing() {
-        return findings.stream().filter(entry -> !entry.isOf(superseded) && !excused.contains(entry.value()));
+        return findings.stream().filter(entry -> !disregarded.contains(entry.value().id())).filter(entry -> !entry.isOf(superseded) && !excused.contains(entry.value()));
     }
 
     private Stream<Entry<Advice>> standingAdvice() {

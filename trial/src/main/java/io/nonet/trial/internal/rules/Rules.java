@@ -75,6 +75,7 @@ public final class Rules {
 
     static final Rule<JobFacts> FAILURES = all(
             SIGHTINGS,
+            new ChangeOutcome(),
             new Unhealthy(),
             each(job -> job.releases, all(new HarmfulRelease(), new ReleaseOutcome())),
             each(job -> job.services, SERVICE),

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
@@ -37,6 +38,7 @@ final class ClusterTrial {
     private final JobsUnderLoad load;
 
     private Substitutes substitutes = Substitutes.NONE;
+    private Optional<Rehearsal> rehearsal = Optional.empty();
 
     /**
      * Starts the cluster.
@@ -97,7 +99,9 @@ final class ClusterTrial {
                     .toList();
             List<AdaptedJob> read = running(parsed);
             request.requireCachesIn(read);
+            rehearsal = request.change().map(change -> new Rehearsal(cluster, change, parsed.jobs()));
             TrialJobs jobs = TrialJobs.plan(cluster, read);
+            rehearsal.ifPresent(Rehearsal::rememberState);
             place.hasImages();
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             specs(read).forEach(agenda.differences::addJob);
@@ -135,7 +139,7 @@ final class ClusterTrial {
                     }
                 }
                 ending = agenda.has(place::takes) || request.onlyStarts()
-                        ? load.run(jobs, probes, rounds -> rounds.run(agenda))
+                        ? load.run(jobs, probes, this::play)
                         : Optional.empty();
                 ending.filter(end -> end.verdict() == Verdict.FAILED)
                         .ifPresent(end -> new AppArmorProfiles(cluster).requireNoneToBlame(jobs, end.reason()));
@@ -148,8 +152,13 @@ final class ClusterTrial {
         } catch (RuntimeException | AssertionError e) {
             return Optional.of(errors.notTheJobsFault(e));
         } finally {
+            rehearsal.ifPresent(Rehearsal::close);
             log.end();
         }
+    }
+
+    private void play(Rounds rounds) {
+        rehearsal.ifPresentOrElse(own -> rounds.rehearse(agenda, own), () -> rounds.run(agenda));
     }
 
     private static List<JobSpec> specs(List<AdaptedJob> jobs) {
@@ -159,6 +168,10 @@ final class ClusterTrial {
     /** The jobs to run. */
     private List<AdaptedJob> running(ParsedJobs parsed) {
         List<AdaptedJob> running = parsed.running(request.onlyStarts());
+        if (request.change().isPresent()) {
+            // A rehearsal runs batch jobs itself, and needs one that gets requests.
+            return running.get(0).model().isBatch() ? List.of(AdaptedJob.of(SoundJob.anyFor(cluster.topology()), file -> file.parse(cluster))) : running;
+        }
         List<AdaptedJob> batch =
                 parsed.jobs().stream().filter(job -> !running.contains(job)).toList();
         for (AdaptedJob job : batch) {

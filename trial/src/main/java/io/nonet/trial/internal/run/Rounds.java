@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
@@ -105,6 +106,38 @@ final class Rounds {
         Optional<Played> release =
                 switchVersions(Disturbance.RELEASE, wanted, inVain -> prepare(List.of(Disturbance.RELEASE), inVain));
         switchVersions(Disturbance.ROLLBACK, wanted, inVain -> prepareRollback(release, inVain));
+    }
+
+    /**
+     * Starts the jobs anew without the change, rolls that out, and goes back.
+     *
+     * @throws InconclusiveException if the jobs do not work without it
+     */
+    void rehearse(Agenda agenda, Rehearsal rehearsal) {
+        List<Disturbance> change = List.of(Disturbance.CHANGE);
+        Consumer<Ending> inVain = ending -> log.addInVain(jobs, Disturbance.CHANGE, ending);
+        Selection.OF_CHANGE.forEach(agenda::take);
+        place.begins(change);
+        Optional<Played> before = prepare(change, rehearsal.withoutChange(), inVain).flatMap(round -> play(round, inVain));
+        if (before.filter(own -> !Recovery.areServing(own.record())).isPresent()) {
+            inVain.accept(new Ending(Verdict.INCONCLUSIVE, "The jobs do not come back when they are started anew, even without the change."));
+        } else if (before.isPresent()) {
+            List<String> known = before.get().verdicts().stream()
+                    .flatMap(one -> one.findings().stream())
+                    .filter(finding -> finding.kind().equals(Finding.FAILURE))
+                    .map(Finding::id)
+                    .distinct()
+                    .toList();
+            areBack = true;
+            prepare(change, rehearsal.rollout(known), inVain).flatMap(round -> play(round, inVain)).ifPresent(own -> add(change, own));
+        }
+        List<Disturbance> back = List.of(Disturbance.WAY_BACK);
+        rehearsal.wayBack().ifPresentOrElse(
+                disturber -> {
+                    place.begins(back);
+                    play(round(back, disturber), ending -> log.addInVain(jobs, Disturbance.WAY_BACK, ending)).ifPresent(own -> add(back, own));
+                },
+                () -> log.skip(jobs, new TrialPlan.Skip(Disturbance.WAY_BACK, false, "no agent got the change", Optional.empty())));
     }
 
     private Optional<Round> prepareRollback(Optional<Played> release, Consumer<Ending> inVain) {
@@ -242,8 +275,12 @@ final class Rounds {
 
     /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */
     private Optional<Round> prepare(List<Disturbance> disturbances, Consumer<Ending> inVain) {
+        return prepare(disturbances, Disturber.of(disturbances).on(setup), inVain);
+    }
+
+    private Optional<Round> prepare(List<Disturbance> disturbances, Disturber disturber, Consumer<Ending> inVain) {
         String label = Round.label(disturbances);
-        Round round = round(disturbances, Disturber.of(disturbances).on(setup));
+        Round round = round(disturbances, disturber);
         try {
             story.step("prepare the jobs for " + label, () -> {
                 // A check_restart takes an attempt, and what an earlier round has left of those must not decide.

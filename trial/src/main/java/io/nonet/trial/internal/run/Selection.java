@@ -34,6 +34,9 @@ public record Selection(
     /** Those that need an old version. They run on one cluster, one after the other. */
     public static final List<Disturbance> OF_RELEASE = List.of(Disturbance.RELEASE, Disturbance.ROLLBACK);
 
+    /** Those of a rehearsal, which has no others. */
+    public static final List<Disturbance> OF_CHANGE = List.of(Disturbance.CHANGE, Disturbance.WAY_BACK);
+
     static final Selection USUAL = parse("");
 
     public Selection {
@@ -87,9 +90,10 @@ public record Selection(
 
     /** These by name, unless they are all that there are, or the basic seven. */
     public static Selection of(Collection<Disturbance> chosen) {
-        boolean isAll = chosen.containsAll(List.of(Disturbance.values()))
+        boolean isAll = chosen.containsAll(Disturbance.chosen("all"))
                 || Set.copyOf(chosen).equals(Set.copyOf(USUAL.all));
-        return new Selection(List.copyOf(chosen), isAll ? Set.of() : Set.copyOf(chosen));
+        List<Disturbance> possible = chosen.stream().filter(one -> !OF_CHANGE.contains(one)).toList();
+        return new Selection(possible, isAll ? Set.of() : Set.copyOf(possible));
     }
 
     public Selection only(Predicate<Disturbance> which) {

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -65,6 +66,19 @@ public record SoundJob(
     /** A service in Consul, on the client's own network. */
     public static SoundJob of(Driver driver) {
         return new SoundJob(driver, false, false, false);
+    }
+
+    /**
+     * The file of one that these clients run without an image.
+     *
+     * @throws JobFileException if they have no driver for that
+     */
+    public static JobFile anyFor(Topology topology) {
+        Driver driver = Stream.of(Driver.RAW_EXEC, Driver.EXEC)
+                .filter(one -> !topology.nomadClients(one).isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new JobFileException("Expected a job file: Nonet's own job needs a client with the driver exec or raw_exec."));
+        return new SoundJob(driver, false, false, !topology.hasConsul()).file(topology);
     }
 
     /** One for each type, driver, kind of network and provider of services that these jobs use together. */

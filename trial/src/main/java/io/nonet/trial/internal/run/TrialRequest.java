@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.values.Hidden;
@@ -36,6 +38,7 @@ import java.util.stream.Stream;
  * @param secrets texts that the run hides besides the values of its jobs
  * @param looksAtFiles whether data that is left behind counts against a job
  * @param writes whether databases and brokers get numbered records
+ * @param change of the agents, if the trial is its rehearsal
  */
 public record TrialRequest(
         List<JobFile> files,
@@ -53,7 +56,8 @@ public record TrialRequest(
         long seed,
         boolean hasControl,
         boolean looksAtFiles,
-        boolean writes) {
+        boolean writes,
+        Optional<PlannedChange> change) {
     public TrialRequest {
         files = List.copyOf(files);
         oldFiles = List.copyOf(oldFiles);
@@ -81,7 +85,14 @@ public record TrialRequest(
                 seed,
                 hasControl,
                 looksAtFiles,
-                writes);
+                writes,
+                change);
+    }
+
+    /** The same jobs and requests, with a change of the agents in place of the disturbances. */
+    public TrialRequest rehearsing(PlannedChange planned) {
+        Selection rounds = new Selection(Selection.OF_CHANGE, Set.of(Disturbance.CHANGE));
+        return new TrialRequest(files, List.of(), foundInFolder, rounds, requests, records, service, check, through, limits, hasRequestTimeout, secrets, seed, false, looksAtFiles, writes, Optional.of(planned));
     }
 
     /** The same with the disturbances that its jobs call for in this cluster. */
@@ -327,7 +338,8 @@ public record TrialRequest(
                     seed,
                     hasControl,
                     looksAtFiles,
-                    writes);
+                    writes,
+                    Optional.empty());
         }
 
         private static Duration within(String option, Duration time, Duration least, Duration most) {

@@ -1,0 +1,34 @@
+package io.nonet.pipeline.internal;
+
+import io.nonet.docker.LoneMachine;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.read.ReadJob;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.change.PlannedChange;
+import io.nonet.trial.internal.run.Ending;
+import io.nonet.trial.internal.run.TrialOutcome;
+import java.util.Optional;
+
+/** The first step of a rehearsal, which costs no launch: it lists what differs, and has the next versions validate the next files. */
+final class ChangeCheck {
+    private ChangeCheck() {}
+
+    /** Empty if the trial is no rehearsal, or only a cluster can tell more. */
+    static Optional<TrialOutcome> outcome(Host host, ReadJob job) {
+        return job.request().change().flatMap(change -> ending(host, change)).map(ending -> TrialOutcome.without(job.request(), TrialOutcome.End.JUDGED, ending));
+    }
+
+    private static Optional<Ending> ending(Host host, PlannedChange change) {
+        change.differences(true).forEach(words -> host.say("nonet: changes: " + words));
+        change.differences(false).forEach(words -> host.say("nonet: differs, and cannot be rehearsed: " + words));
+        Topology next = change.agents().to();
+        host.buildImagesOnly(next);
+        try (LoneMachine lone = host.engine().get().loneMachine(next.versions())) {
+            return change.refusal(lone.machine())
+                    .map(words -> new Ending(Verdict.FAILED, words + "\nIt showed before the launch, when the agent validated the files.", FindingType.UNSAFE_CHANGE))
+                    .or(() -> change.whyPointless().map(words -> new Ending(Verdict.INCONCLUSIVE, words)));
+        }
+    }
+}

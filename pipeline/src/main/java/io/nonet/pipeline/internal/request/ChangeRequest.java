@@ -1,0 +1,67 @@
+package io.nonet.pipeline.internal.request;
+
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.AgentChange;
+import io.nonet.trial.internal.change.PlannedChange;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The change that {@code nonet rehearse} is asked for.
+ *
+ * @param folder where the paths of the settings start
+ */
+public record ChangeRequest(Path folder, Settings settings) {
+    public static final Key TO = Key.repeated(
+            "to", "FOLDER|AGENT=VERSION", "The change: a folder with the next files of your agents, or a version such as nomad=1.6.3. Repeatable.");
+    public static final Key SNAPSHOT = Key.text(
+            "snapshot", "FOLDER", "Begin with the state of consul.snap and nomad.snap in this folder. Its jobs stay stopped, and the cluster is offline.");
+    public static final List<Key> KEYS = List.of(TO, SNAPSHOT);
+
+    private static final String VERSIONS = "(?i)(consul|nomad)=[^,]*(,(consul|nomad)=[^,]*)?";
+
+    /** The same in the words of a command line that works in any folder. */
+    public List<String> words() {
+        return Stream.concat(
+                        settings.texts(TO).stream().flatMap(one -> Stream.of(TO.option(), one.matches(VERSIONS) ? one : folder.resolve(one).toString())),
+                        snapshot().stream().flatMap(path -> Stream.of(SNAPSHOT.option(), path.toString())))
+                .toList();
+    }
+
+    private Optional<Path> snapshot() {
+        return settings.path(SNAPSHOT).map(folder::resolve);
+    }
+
+    /** The change from the cluster that the user has chosen. */
+    public PlannedChange from(Topology today, TopologyChoice choice) {
+        List<String> folders = settings.texts(TO).stream().filter(one -> !one.matches(VERSIONS)).toList();
+        if (folders.size() > 1) {
+            throw TO.wrong("expected one folder, or versions such as nomad=1.6.3, found " + String.join(", ", folders));
+        }
+        if (!folders.isEmpty() && today.like().isEmpty()) {
+            throw TO.wrong("expected with --like, which names the files of today. For an upgrade, write nomad=VERSION or consul=VERSION");
+        }
+        Topology next = folders.isEmpty() ? today : choice.like(folder.resolve(folders.get(0)), folders.get(0));
+        for (String asked : settings.texts(TO).stream().filter(one -> one.matches(VERSIONS)).flatMap(one -> Stream.of(one.split(",", -1))).toList()) {
+            String[] parts = asked.split("=", 2);
+            Agent agent = Agent.valueOf(parts[0].toUpperCase(Locale.ROOT));
+            if (!today.agents().contains(agent) || parts[1].contains("=")) {
+                throw TO.wrong("expected one version of an agent that the cluster has, found " + asked);
+            }
+            try {
+                next = next.withVersion(agent, parts[1]);
+            } catch (TopologyException e) {
+                throw TO.wrong("expected " + e.expected() + ", found " + e.found());
+            }
+        }
+        return new PlannedChange(new AgentChange(today, next), snapshot());
+    }
+}

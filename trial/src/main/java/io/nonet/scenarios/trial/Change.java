@@ -1,0 +1,71 @@
+package io.nonet.scenarios.trial;
+
+import io.nonet.cluster.internal.AgentFolder;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.AgentChange;
+import io.nonet.trial.internal.change.PlannedChange;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A change of a cluster's agents, for {@link Trial#rehearse}: other files, other versions, or both. Immutable.
+ *
+ * <p>Example: {@code Change.ofFiles(Path.of("production"), Path.of("production-next")).andVersion(Agent.NOMAD, "1.6.3")}.
+ */
+public final class Change {
+    private final List<Topology> files;
+    private final Map<Agent, String> versions;
+    private final Optional<Path> snapshot;
+
+    private Change(List<Topology> files, Map<Agent, String> versions, Optional<Path> snapshot) {
+        this.files = files;
+        this.versions = versions;
+        this.snapshot = snapshot;
+    }
+
+    /**
+     * From one folder of agents' files to another. The cluster must be {@code like} the first.
+     *
+     * @throws io.nonet.topology.TopologyException if Nonet cannot make a cluster of one
+     */
+    public static Change ofFiles(Path today, Path next) {
+        return new Change(List.of(AgentFolder.read(today, today.toString(), List.of()), AgentFolder.read(next, next.toString(), List.of())), Map.of(), Optional.empty());
+    }
+
+    /** An upgrade of all agents of Consul or of Nomad. */
+    public static Change ofVersion(Agent agent, String version) {
+        return new Change(List.of(), Map.of(), Optional.empty()).andVersion(agent, version);
+    }
+
+    public Change andVersion(Agent agent, String version) {
+        Map<Agent, String> all = new EnumMap<>(Agent.class);
+        all.putAll(versions);
+        all.put(agent, version);
+        return new Change(files, all, snapshot);
+    }
+
+    /** The same on the state of a folder of snapshots, whose jobs stay stopped. Give the cluster {@code offline}, since that state may name real addresses. */
+    public Change withSnapshot(Path folder) {
+        return new Change(files, versions, Optional.of(folder));
+    }
+
+    PlannedChange on(Topology running) {
+        Topology from = files.isEmpty() ? running : withVersionsOf(running, files.get(0));
+        if (!from.like().map(like -> like.profiles()).equals(running.like().map(like -> like.profiles()))) {
+            throw new IllegalArgumentException("Expected a cluster like " + from.like().orElseThrow().folder() + ", found another");
+        }
+        Topology to = files.isEmpty() ? running : withVersionsOf(running, files.get(1));
+        for (Map.Entry<Agent, String> version : versions.entrySet()) {
+            to = to.withVersion(version.getKey(), version.getValue());
+        }
+        return new PlannedChange(new AgentChange(from, to), snapshot);
+    }
+
+    private static Topology withVersionsOf(Topology running, Topology derived) {
+        return derived.toBuilder().versions(running.versions()).build();
+    }
+}

@@ -1,0 +1,65 @@
+package io.nonet.trial.internal.change;
+
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.VersionCheck;
+import io.nonet.cluster.internal.AgentValidation;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.Agent;
+import io.nonet.topology.internal.AgentChange;
+import io.nonet.topology.internal.AgentChange.Difference;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The change that a trial rehearses, and all that can be told of it without a cluster.
+ *
+ * @param snapshot a folder with the state to begin with
+ */
+public record PlannedChange(AgentChange agents, Optional<Path> snapshot) {
+    /**
+     * Refuses what no rehearsal can do.
+     *
+     * @throws JobFileException if nothing differs
+     * @throws io.nonet.cluster.EnvironmentUnusableException for a downgrade, or a jump that the vendor does not support
+     * @throws io.nonet.topology.TopologyException if the snapshot is damaged or too new
+     */
+    public void requirePossible() {
+        if (agents.differences().isEmpty()) {
+            throw new JobFileException("There is no change to rehearse: the agents would run with the same settings and versions.");
+        }
+        VersionCheck.requireUpgradable(agents.from(), agents.applyTo(agents.from()));
+        snapshot.ifPresent(folder -> Snapshots.requireRestorable(folder, agents.from()));
+    }
+
+    /** In words, those that the cluster gets, or else the others. */
+    public List<String> differences(boolean areRehearsed) {
+        return agents.differences().stream().filter(one -> one.isRehearsed() == areRehearsed).map(Difference::words).distinct().toList();
+    }
+
+    /** Words if the rehearsal would change nothing. */
+    public Optional<String> whyPointless() {
+        return Optional.of("Nothing was rehearsed, since Nonet replaces or leaves out all that differs: " + String.join(", ", differences(false)) + ".")
+                .filter(any -> differences(true).isEmpty());
+    }
+
+    /**
+     * Why an agent would not start after the change. A key that it refuses today as well is not blamed on new files.
+     *
+     * @param machine has the programs of the next versions
+     */
+    public Optional<String> refusal(Machine machine) {
+        List<String> refusals = agents.to().agents().stream()
+                .filter(any -> agents.to().like().isPresent())
+                .flatMap(agent -> AgentValidation.refusal(machine, agent, agents.to(), key -> isChanged(agent, key)).stream())
+                .toList();
+        return refusals.isEmpty() ? Optional.empty() : Optional.of(refusals.stream().collect(Collectors.joining("\n")));
+    }
+
+    private boolean isChanged(Agent agent, String key) {
+        return agents.changesVersion(agent)
+                || agents.differences().stream().anyMatch(one -> one.agent() == agent && (one.key() + ".").startsWith(key + "."));
+    }
+}

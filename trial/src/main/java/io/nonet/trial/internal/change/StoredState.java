@@ -1,0 +1,138 @@
+package io.nonet.trial.internal.change;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.ApiAnswer;
+import io.nonet.client.HttpApi;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Reads what Consul and Nomad have stored, and compares it. Of a value it keeps only a checksum. Not thread-safe. */
+public final class StoredState {
+    static final int AT_ONCE = 8;
+    static final Integer[] ANY_ANSWER = {400, 403, 404, 500};
+
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final String NO_ROOM = "cannot be placed";
+    private static final List<String> KINDS_OF_ENTRY = List.of("service-defaults", "proxy-defaults", "service-router", "service-splitter", "service-resolver", "ingress-gateway", "terminating-gateway", "service-intentions", "mesh");
+
+    /** On the server, since the values may be large and secret. A line of the export has one field. */
+    private static final String KEYS = """
+            set -o pipefail
+            consul kv export | perl -MDigest::MD5=md5_hex -ne '$key = $1 if /^\\s*"key": "(.*)",$/; print substr(md5_hex($_), 0, 8), " $key\\n" if /^\\s*"value":/'
+            """;
+
+    private final Cluster cluster;
+    private final Set<String> ownJobs;
+    private final PolicyProbes policies;
+    /** For each thing in words, how it is. */
+    private Map<String, String> expected = Map.of();
+
+    /** @param ownJobs the ids of those that the trial runs, and so changes */
+    public StoredState(Cluster cluster, Set<String> ownJobs) {
+        this.cluster = cluster;
+        this.ownJobs = ownJobs;
+        this.policies = new PolicyProbes(cluster);
+    }
+
+    /** Takes the state as the one to expect. */
+    public void remember() {
+        expected = read();
+    }
+
+    /** Forgets what has changed since, which the jobs do by themselves. */
+    public void keepWhatLasts() {
+        expected.entrySet().retainAll(read().entrySet());
+    }
+
+    public int size() {
+        return expected.size();
+    }
+
+    /** A sentence for each thing that is gone, or is not as it was. */
+    public List<String> differences() {
+        Map<String, String> now = read();
+        List<String> found = new ArrayList<>();
+        new TreeMap<>(expected).forEach((thing, was) -> {
+            String is = now.get(thing);
+            if (is == null) {
+                found.add(thing + " is gone");
+            } else if (!is.equals(was) && !was.equals(NO_ROOM)) {
+                found.add(thing + (is.startsWith("#") ? " has another value" : " " + is + "; before, it " + (was.startsWith("#") ? "could be read" : was)));
+            }
+        });
+        return found;
+    }
+
+    private Map<String, String> read() {
+        Map<String, String> state = new ConcurrentHashMap<>();
+        if (cluster.topology().hasConsul()) {
+            readConsul(state);
+        }
+        HttpApi nomad = cluster.nomad().api();
+        each(nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), variable -> {
+            String namespace = variable.path("Namespace").asText();
+            ApiAnswer answer = nomad.withQuery("namespace", namespace).get("/v1/var/" + variable.path("Path").asText()).accepting(ANY_ANSWER).send();
+            state.put("Nomad's variable " + variable.path("Path").asText() + in(namespace), answer.status() == 200 ? "#" + answer.json().path("Items").hashCode() : "cannot be read");
+        });
+        each(nomad.get("/v1/jobs").query("namespace", "*").send(), job -> {
+            String id = job.path("ID").asText();
+            if (!ownJobs.contains(id) && job.path("ParentID").asText().isEmpty()) {
+                state.put("The job " + id + in(job.path("Namespace").asText()), plan(nomad.withQuery("namespace", job.path("Namespace").asText()), id));
+            }
+        });
+        state.putAll(policies.answers());
+        return new HashMap<>(state);
+    }
+
+    private void readConsul(Map<String, String> state) {
+        cluster.machine(cluster.topology().consulServers().get(0))
+                .run(LIMIT, "cannot read Consul's keys", List.of("bash", "-c", KEYS))
+                .lines()
+                // Nonet writes this one whenever it checks that the cluster is ready.
+                .filter(line -> !line.endsWith(" nonet/ready"))
+                .forEach(line -> state.put("Consul's key " + line.substring(9), "#" + line.substring(0, 8)));
+        HttpApi consul = cluster.consul().api();
+        consul.get("/v1/catalog/services").send().json().properties().forEach(service -> state.put("Consul's service " + service.getKey(), "exists"));
+        for (String kind : KINDS_OF_ENTRY) {
+            each(consul.get("/v1/config/" + kind).accepting(ANY_ANSWER).send(), entry -> state.put("Consul's configuration entry " + kind + " " + entry.path("Name").asText(), "exists"));
+        }
+    }
+
+    /** What would become of a stopped job. Nomad's words stay out, since they may repeat a secret of the job. */
+    private static String plan(HttpApi nomad, String id) {
+        ApiAnswer read = nomad.get("/v1/job/%s", id).accepting(ANY_ANSWER).send();
+        if (read.status() != 200 || !(read.json() instanceof ObjectNode job)) {
+            return "cannot be read";
+        }
+        ObjectNode request = JsonNodeFactory.instance.objectNode().set("Job", job.put("Stop", false));
+        ApiAnswer plan = nomad.post("/v1/job/%s/plan", id).json(request).accepting(ANY_ANSWER).send();
+        if (plan.status() != 200) {
+            return "is refused by nomad job plan";
+        }
+        return plan.json().path("FailedTGAllocs").isEmpty() ? "could be placed" : NO_ROOM;
+    }
+
+    private static String in(String namespace) {
+        return namespace.equals("default") ? "" : " in the namespace " + namespace;
+    }
+
+    /** For each element of a list; for none if the agent has refused. */
+    static void each(ApiAnswer list, Consumer<JsonNode> action) {
+        List<JsonNode> items = new ArrayList<>();
+        if (list.status() == 200) {
+            list.json().forEach(items::add);
+        }
+        Parallel.forEach(AT_ONCE, items, action);
+    }
+}

@@ -1,0 +1,122 @@
+package io.nonet.trial.internal.disturb;
+
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Snapshots;
+import io.nonet.junit.Story;
+import io.nonet.operator.Operator;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.change.PlannedChange;
+import io.nonet.trial.internal.change.StoredState;
+import io.nonet.trial.internal.git.TemporaryFolder;
+import io.nonet.trial.internal.round.Impact;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What the rounds of a rehearsal share: the one without the change, the change, and the way back. Not thread-safe. */
+public final class Rehearsal implements AutoCloseable {
+    final PlannedChange change;
+    final Topology today;
+    final Topology next;
+    final StoredState state;
+    final FreshWork work;
+    /** The agents that have got the change, in that order. */
+    final List<Changed> changed = new ArrayList<>();
+
+    /** The ids of the findings that the jobs have without any change. */
+    List<String> failedBefore = List.of();
+
+    private final Story story;
+    private Optional<TemporaryFolder> backup = Optional.empty();
+
+    record Changed(NodeSpec node, Agent agent) {}
+
+    /** Stands for its rounds while a trial is planned. */
+    record Unplanned() implements Disturber {
+        @Override
+        public Impact impact() {
+            return ChangeRollout.IMPACT;
+        }
+
+        @Override
+        public boolean suitsBatchJobs() {
+            return true;
+        }
+
+        @Override
+        public boolean needsAllServers() {
+            return true;
+        }
+
+        @Override
+        public boolean hasControl() {
+            return false;
+        }
+
+        @Override
+        public void run(Stage stage) {
+            throw new IllegalStateException("only a rehearsal has a change");
+        }
+    }
+
+    /**
+     * Gives a new cluster the state to begin with.
+     *
+     * @param jobs all of the trial, also batch jobs
+     */
+    public Rehearsal(Cluster cluster, PlannedChange change, List<AdaptedJob> jobs) {
+        this.change = change;
+        this.today = cluster.topology();
+        this.next = change.agents().applyTo(today);
+        this.story = new Story(cluster.timeline());
+        this.work = new FreshWork(cluster, next, jobs);
+        this.state = new StoredState(cluster, jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
+        change.snapshot().ifPresent(folder -> story.step("restore the snapshot", () -> Operator.on(cluster).restoreSnapshot(Snapshots.ForeignJobs.STOPPED, folder)));
+    }
+
+    /** Call it before the jobs start. */
+    public void rememberState() {
+        story.step("read what the cluster has stored", state::remember);
+    }
+
+    public Disturber withoutChange() {
+        return new WithoutChange(this);
+    }
+
+    /** @param findings the ids of those that the round without the change has led to */
+    public Disturber rollout(List<String> findings) {
+        failedBefore = List.copyOf(findings);
+        return new ChangeRollout(this);
+    }
+
+    /** Empty if no agent has got the change. */
+    public Optional<Disturber> wayBack() {
+        return changed.isEmpty() ? Optional.empty() : Optional.of(new WayBack(this));
+    }
+
+    boolean isUpgrade() {
+        return today.agents().stream().anyMatch(change.agents()::changesVersion);
+    }
+
+    /** Where the snapshot from before the change is. */
+    Path backup() {
+        try {
+            backup = Optional.of(backup.isPresent() ? backup.get() : new TemporaryFolder("nonet-rehearsal"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("making a folder for a snapshot", e);
+        }
+        return backup.get().path;
+    }
+
+    @Override
+    public void close() {
+        backup.ifPresent(TemporaryFolder::close);
+    }
+}
