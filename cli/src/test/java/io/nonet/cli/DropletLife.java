@@ -119,6 +119,28 @@ record DropletLife(TestingCommands nonet, String name) {
         }
     }
 
+    /** Upgrades Nomad on one node, and asks it for its version. */
+    void isUpgraded(String node, String version) {
+        TestingCommands.Ended upgraded =
+                nonet.run(SET_UP, "upgrade --name " + name + " " + node + " --nomad " + version);
+        assertThat(upgraded.exit()).as(upgraded.text()).isEqualTo(ExitCode.OK);
+        assertThat(nomadAgent(node)).containsPattern("\"build\": *\"" + Pattern.quote(version));
+    }
+
+    void isConfigured(String node) throws IOException {
+        Files.writeString(nonet.folder().resolve("rack.hcl"), "client { meta { rack = \"r7\" } }\n");
+        TestingCommands.Ended configured =
+                nonet.run(SHORT, "configure --name " + name + " " + node + " rack.hcl --agent nomad --restart");
+        assertThat(configured.exit()).as(configured.text()).isEqualTo(ExitCode.OK);
+        assertThat(nomadAgent(node)).containsPattern("\"rack\": *\"r7\"");
+    }
+
+    /** What a node's running Nomad agent says about itself, as JSON. */
+    private String nomadAgent(String node) {
+        return nonet.run(SHORT, "exec --name " + name + " " + node + " -- nomad agent-info -json")
+                .output();
+    }
+
     void losesPower(String node) {
         TestingCommands.Ended down = nonet.run(SHORT, "kill --name " + name + " " + node + " machine");
         assertThat(down.text()).contains("the machine is down, no answer");

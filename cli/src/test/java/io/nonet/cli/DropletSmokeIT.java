@@ -12,14 +12,17 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(NeedsContainerDroplets.class)
 class DropletSmokeIT {
     @Test
-    void threeDropletsAreLaunchedBrokenAndRemoved(@TempDir Path folder) throws Exception {
+    void threeDropletsAreLaunchedUpgradedBrokenAndRemoved(@TempDir Path folder) throws Exception {
         try (TestingCloud cloud = new TestingCloud("smoke", folder)) {
             DropletLife life = new DropletLife(cloud.nonet, "droplets-smoke");
 
-            assertThat(life.launches("--layout three --region sgp1 --ttl 10m").output())
+            assertThat(life.launches("--layout three --nomad 1.4.3 --region sgp1 --ttl 10m")
+                            .output())
                     .contains("--run droplets-smoke-");
             life.isReady();
             life.isNamedByALocalLaunch();
+            life.isUpgraded("node-2", "1.6.3");
+            life.isConfigured("node-2");
             life.losesPower("node-2");
             life.isRemoved();
 

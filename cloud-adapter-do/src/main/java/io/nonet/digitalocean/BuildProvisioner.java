@@ -59,6 +59,11 @@ final class BuildProvisioner implements Provisioner {
     }
 
     @Override
+    public void prepare(Topology topology, Consumer<String> progress) {
+        of(topology.name()).prepare(topology, progress);
+    }
+
+    @Override
     public Optional<String> region(String cluster) {
         return existing.region(cluster);
     }

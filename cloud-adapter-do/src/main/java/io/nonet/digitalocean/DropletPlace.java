@@ -26,7 +26,8 @@ public final class DropletPlace implements ClusterPlace {
 
     /** The provisioner for the clusters of a working directory. It needs the token only once it calls the API. */
     public static DropletProvisioner provisioner(Path workingDirectory, Map<String, String> environment, Clock clock) {
-        return DropletProvisioner.of(() -> account(workingDirectory, environment, clock), workingDirectory);
+        return DropletProvisioner.of(
+                () -> account(workingDirectory, environment, clock), workingDirectory, environment);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nonet.digitalocean;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.Capability;
 import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Lease;
@@ -13,12 +14,15 @@ import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.digitalocean.DigitalOcean.NodeDroplet;
 import io.nonet.digitalocean.LocalState.DropletCluster;
+import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.setup.MachineSetUp;
+import io.nonet.digitalocean.setup.MachineSetUp.Programs;
 import io.nonet.digitalocean.ssh.OperatorKey;
 import io.nonet.digitalocean.ssh.SshAccess;
 import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
 import io.nonet.digitalocean.ssh.SshLink;
 import io.nonet.digitalocean.ssh.SshMachine;
+import io.nonet.digitalocean.ssh.SshMachine.Installer;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -54,7 +58,10 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
 
     private final Supplier<DigitalOcean> connect;
     private final Path workingDirectory;
+    private final Map<String, String> environment;
     private final Optional<Launch> launch;
+    /** The programs for clusters that other processes have launched. */
+    private final Map<Binaries, Programs> programs = new ConcurrentHashMap<>();
     /** The open connections by cluster, shared by all callers. Also the lock for changes to it. */
     private final Map<String, Connections> connections = new ConcurrentHashMap<>();
 
@@ -65,9 +72,14 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
 
     private record Connections(RunId run, SshAccess access, List<SshMachine> machines) {}
 
-    private DropletProvisioner(Supplier<DigitalOcean> connect, Path workingDirectory, Optional<Launch> launch) {
+    private DropletProvisioner(
+            Supplier<DigitalOcean> connect,
+            Path workingDirectory,
+            Map<String, String> environment,
+            Optional<Launch> launch) {
         this.connect = connect;
         this.workingDirectory = workingDirectory;
+        this.environment = environment;
         this.launch = launch;
     }
 
@@ -78,7 +90,13 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
      * @param workingDirectory the folder that contains {@code .nonet/}
      */
     public static DropletProvisioner of(Supplier<DigitalOcean> account, Path workingDirectory) {
-        return new DropletProvisioner(account, workingDirectory, Optional.empty());
+        return of(account, workingDirectory, Map.of());
+    }
+
+    /** The same with environment variables, which name the mirrors and the cache for upgrades. */
+    static DropletProvisioner of(
+            Supplier<DigitalOcean> account, Path workingDirectory, Map<String, String> environment) {
+        return new DropletProvisioner(account, workingDirectory, environment, Optional.empty());
     }
 
     /**
@@ -89,7 +107,8 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
      */
     public static DropletProvisioner launching(
             DigitalOcean account, Path workingDirectory, Quote quote, OperatorAddress operator, MachineSetUp setUp) {
-        return new DropletProvisioner(() -> account, workingDirectory, Optional.of(new Launch(quote, operator, setUp)));
+        return new DropletProvisioner(
+                () -> account, workingDirectory, Map.of(), Optional.of(new Launch(quote, operator, setUp)));
     }
 
     /** The account; always the same object, since it limits the rate of its own calls only. */
@@ -101,7 +120,20 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
 
     @Override
     public Place place() {
-        return new Place("digitalocean", Set.of());
+        return new Place("digitalocean", Set.of(Capability.UPGRADES));
+    }
+
+    /** Builds the machine images for a cluster whose programs are uploaded. Other clusters need nothing. */
+    @Override
+    public void prepare(Topology topology, Consumer<String> progress) {
+        state(topology.name()).read().ifPresent(cluster -> programs(cluster).build(topology, progress));
+    }
+
+    /** A cluster gets new programs in the way in which it got its first ones. */
+    private Programs programs(DropletCluster cluster) {
+        return launch.filter(planned -> planned.quote().plan().run().equals(cluster.run()))
+                .map(planned -> planned.setUp().programs())
+                .orElseGet(() -> programs.computeIfAbsent(cluster.binaries(), way -> way.programs(environment)));
     }
 
     @Override
@@ -120,7 +152,15 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                 CompletableFuture.runAsync(() -> planned.setUp().programs().prepare(topology));
         OperatorKey key = OperatorKey.generate();
         DropletCluster cluster = new DropletCluster(
-                plan.run(), plan.region(), quote.hourly(), lease, plan.topology(), quote.range(), List.of(), false);
+                plan.run(),
+                plan.region(),
+                quote.hourly(),
+                lease,
+                plan.topology(),
+                quote.range(),
+                Binaries.of(planned.setUp().programs()),
+                List.of(),
+                false);
         state.create(cluster, key);
         try {
             return save(state, cluster.withDroplets(account().up(quote, planned.operator(), key.publicLine())));
@@ -304,13 +344,15 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
             LocalState state = state(name);
             // Once the launch is complete, the host keys of all machines are known, and no new one is accepted.
             SshAccess access = new SshAccess(OperatorKey.read(state.keyFile()), state.hostKeys(), !cluster.complete());
+            Installer installer = (machine, agent, version) -> programs(cluster).add(machine, agent, version);
             List<SshMachine> machines = cluster.droplets().stream()
                     .map(droplet -> new SshMachine(
                             cluster.topology(),
                             droplet.node(),
                             droplet.privateAddress(),
                             new SshLink(access, new SshAddress(droplet.publicAddress(), SshAddress.STANDARD_PORT)),
-                            state.recording(droplet.node(), on -> account().power(droplet, on))))
+                            state.recording(droplet.node(), on -> account().power(droplet, on)),
+                            Optional.of(installer)))
                     .toList();
             connections.put(name, new Connections(cluster.run(), access, machines));
             return machines;

@@ -14,6 +14,7 @@ import io.nonet.cluster.Owner;
 import io.nonet.cluster.TopologyText;
 import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.digitalocean.DigitalOcean.NodeDroplet;
+import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.ssh.OperatorKey;
 import io.nonet.digitalocean.ssh.SshAccess;
 import io.nonet.digitalocean.ssh.SshMachine.Power;
@@ -36,6 +37,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -239,6 +241,7 @@ record LocalState(Path path) {
      *
      * @param hourly the price of all droplets in US dollars an hour
      * @param range the range of the private network
+     * @param binaries where the droplets get their programs; they download them if the file does not say
      * @param droplets in node order; empty until they are created
      * @param complete whether the launch was finished
      */
@@ -249,16 +252,17 @@ record LocalState(Path path) {
             Lease lease,
             Topology topology,
             Subnet range,
+            Binaries binaries,
             List<NodeDroplet> droplets,
             boolean complete) {
         private static final JsonMapper JSON = JsonMapper.builder().build();
 
         DropletCluster withDroplets(List<NodeDroplet> created) {
-            return new DropletCluster(run, region, hourly, lease, topology, range, created, complete);
+            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, created, complete);
         }
 
         DropletCluster asComplete() {
-            return new DropletCluster(run, region, hourly, lease, topology, range, droplets, true);
+            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, droplets, true);
         }
 
         Addresses addresses() {
@@ -273,6 +277,7 @@ record LocalState(Path path) {
                     .put("region", region)
                     .put("dollarsAnHour", hourly.toPlainString())
                     .put("range", range.toString())
+                    .put("binaries", binaries.name().toLowerCase(Locale.ROOT))
                     .put("complete", complete);
             json.putObject("lease")
                     .put("run", lease.run())
@@ -323,6 +328,7 @@ record LocalState(Path path) {
                                 Path.of(lease.path("directory").asText())),
                         topology,
                         Subnet.parse(json.path("range").asText()),
+                        json.path("binaries").asText().equals("upload") ? Binaries.UPLOAD : Binaries.DOWNLOAD,
                         droplets,
                         json.path("complete").asBoolean());
             } catch (JsonProcessingException | DateTimeException | TopologyException | NumberFormatException e) {

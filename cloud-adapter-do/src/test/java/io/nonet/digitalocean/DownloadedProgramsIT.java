@@ -19,6 +19,7 @@ import io.nonet.digitalocean.ssh.SshAccess;
 import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
 import io.nonet.digitalocean.ssh.SshLink;
 import io.nonet.digitalocean.ssh.SshMachine;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -115,6 +116,9 @@ class DownloadedProgramsIT {
 
         assertThat(machine.exec(LIMIT, List.of("/usr/lib/cni/bridge")).stdout()).isEqualTo("I am bridge\n");
 
+        addsAVersionOnce(new SshMachine(
+                SMALL, machine.node(), machine.address(), machine.link(), machine.power(), Optional.of(programs::add)));
+
         machine.exec(LIMIT, List.of("rm", "-r", "/opt/consul"));
         String archive = "/consul/1.14.3/consul_1.14.3_linux_amd64.zip";
         byte[] good = releases.put(archive, zip("consul", "echo I am somebody else"));
@@ -134,6 +138,24 @@ class DownloadedProgramsIT {
         assertThatThrownBy(() -> programs.install(machine, SMALL))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("consul_1.14.3_SHA256SUMS is not signed with HashiCorp's key");
+    }
+
+    private void addsAVersionOnce(SshMachine machine) {
+        assertThatThrownBy(() -> machine.install(Agent.NOMAD, "1.5.6"))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("Cannot download Nomad 1.5.6");
+
+        put(
+                "/nomad/1.5.6/",
+                "nomad_1.5.6_linux_amd64.zip",
+                zip("nomad", "echo I am another"),
+                "nomad_1.5.6_SHA256SUMS");
+        machine.install(Agent.NOMAD, "1.5.6");
+        releases.remove("/nomad/1.5.6/nomad_1.5.6_linux_amd64.zip");
+        machine.install(Agent.NOMAD, "1.5.6");
+
+        assertThat(machine.exec(LIMIT, List.of("/opt/nomad/1.5.6/nomad")).stdout())
+                .isEqualTo("I am another\n");
     }
 
     private static void survivesAPowerCut(SshMachine machine) {

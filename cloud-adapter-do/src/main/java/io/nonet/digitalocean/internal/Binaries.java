@@ -4,12 +4,14 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.digitalocean.setup.DownloadedPrograms;
 import io.nonet.digitalocean.setup.MachineSetUp;
+import io.nonet.digitalocean.setup.MachineSetUp.Programs;
 import io.nonet.digitalocean.setup.UploadedPrograms;
 import io.nonet.digitalocean.setup.UploadedPrograms.ProgramSource;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -43,14 +45,27 @@ public enum Binaries {
             Map<String, String> environment,
             Supplier<DockerProvisioner> connect,
             Consumer<String> progress) {
+        Programs programs = programs(environment, connect);
+        programs.build(topology, progress);
+        return new MachineSetUp(programs);
+    }
+
+    /** The way in which these programs reach droplets. */
+    public static Binaries of(Programs programs) {
+        return programs instanceof UploadedPrograms ? UPLOAD : DOWNLOAD;
+    }
+
+    /** The programs for a cluster that another process has launched. Builds nothing. */
+    public Programs programs(Map<String, String> environment) {
+        return programs(environment, DockerProvisioner::connect);
+    }
+
+    private Programs programs(Map<String, String> environment, Supplier<DockerProvisioner> connect) {
         if (this == DOWNLOAD) {
-            return new MachineSetUp(DownloadedPrograms.from(environment));
+            return DownloadedPrograms.from(environment);
         }
-        DockerProvisioner engine = connect.get();
-        engine.prepare(topology, progress);
-        requireAmd64(engine.imageArchitecture(topology.versions()));
-        return new MachineSetUp(new UploadedPrograms(
-                new Image(engine), CacheFolder.of(environment).resolve("droplets")));
+        return new UploadedPrograms(
+                new Image(connect.get()), CacheFolder.of(environment).resolve("droplets"));
     }
 
     public static void requireAmd64(String architecture) {
@@ -67,6 +82,17 @@ public enum Binaries {
         @Override
         public String id(Versions versions) {
             return engine.imageId(versions);
+        }
+
+        @Override
+        public List<Versions> versions() {
+            return engine.versions();
+        }
+
+        @Override
+        public void build(Topology topology, Consumer<String> progress) {
+            engine.prepare(topology, progress);
+            requireAmd64(engine.imageArchitecture(topology.versions()));
         }
 
         @Override

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.setup.MachineSetUp.Programs;
 import io.nonet.digitalocean.ssh.SshMachine;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
@@ -113,6 +114,22 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String h
                 MachineSetUp.text("download.sh"),
                 arguments,
                 new ByteArrayInputStream(hashicorpKey.getBytes(UTF_8)));
+    }
+
+    @Override
+    public void add(SshMachine machine, Agent agent, String version) {
+        MachineSetUp.step(
+                machine,
+                "download " + agent.title() + " " + version,
+                LIMIT,
+                MachineSetUp.text("download.sh"),
+                List.of(
+                        agent == Agent.CONSUL ? version : "",
+                        agent == Agent.NOMAD ? version : "",
+                        "",
+                        hashicorp.toString()),
+                new ByteArrayInputStream(hashicorpKey.getBytes(UTF_8)),
+                "Check that this version is released, and repeat the upgrade.");
     }
 
     /** The version in the machine image. */

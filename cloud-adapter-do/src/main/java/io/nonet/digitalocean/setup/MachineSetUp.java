@@ -8,6 +8,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.digitalocean.ssh.SshMachine;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
@@ -18,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -112,6 +114,25 @@ public record MachineSetUp(Programs programs) {
      */
     static void step(
             SshMachine machine, String what, Duration limit, String script, List<String> arguments, InputStream input) {
+        step(
+                machine,
+                what,
+                limit,
+                script,
+                arguments,
+                input,
+                "Launch again; if it fails again, keep the machines (--keep always) and check one over SSH.");
+    }
+
+    /** The same with another remedy for a failure. */
+    static void step(
+            SshMachine machine,
+            String what,
+            Duration limit,
+            String script,
+            List<String> arguments,
+            InputStream input,
+            String remedy) {
         String failure;
         try {
             ExecResult result = machine.script(limit, script, arguments, input);
@@ -125,7 +146,7 @@ public record MachineSetUp(Programs programs) {
         throw new EnvironmentUnusableException(
                 "Cannot " + what + " on the machine of " + machine.node().name() + " within " + limit.toSeconds()
                         + " s: " + failure,
-                "Launch again; if it fails again, keep the machines (--keep always) and check one over SSH.");
+                remedy);
     }
 
     static void step(SshMachine machine, String what, Duration limit, String script, List<String> arguments) {
@@ -164,5 +185,19 @@ public record MachineSetUp(Programs programs) {
          * @throws io.nonet.cluster.EnvironmentUnusableException if that fails; names the machine
          */
         void install(SshMachine machine, Topology topology);
+
+        /** Builds what {@link #add} needs on this computer for the versions of a topology, unless it exists. */
+        default void build(Topology topology, Consumer<String> progress) {}
+
+        /**
+         * Installs another version of an agent on a machine that is set up. The program appears only once it is whole.
+         *
+         * @throws io.nonet.cluster.EnvironmentUnusableException if that fails, or the version is not available
+         */
+        default void add(SshMachine machine, Agent agent, String version) {
+            throw new EnvironmentUnusableException(
+                    machine.node().name() + " cannot install another version of " + agent.title() + ".",
+                    "Launch a new cluster of that version instead.");
+        }
     }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.tools.tar.TarEntry;
@@ -59,6 +60,35 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
         }
         if (topology.vaultNode().equals(Optional.of(machine.node()))) {
             send(machine, vaultArchive(topology));
+        }
+    }
+
+    @Override
+    public void build(Topology topology, Consumer<String> progress) {
+        source.build(topology, progress);
+    }
+
+    @Override
+    public void add(SshMachine machine, Agent agent, String version) {
+        String program = agent.title() + " " + version;
+        Versions image = source.versions().stream()
+                .filter(versions -> versions.of(agent).equals(version))
+                .findFirst()
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        "No machine image on this computer has " + program + ".",
+                        "Upgrade with the command nonet upgrade, which builds one."));
+        Path archive = archive(agent, image);
+        try (InputStream in = Files.newInputStream(archive)) {
+            MachineSetUp.step(
+                    machine,
+                    "install " + program,
+                    LIMIT,
+                    MachineSetUp.text("add.sh"),
+                    List.of(agent.label(), version),
+                    in,
+                    "Repeat the upgrade.");
+        } catch (IOException e) {
+            throw unusable(archive, e);
         }
     }
 
@@ -135,6 +165,14 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
     public interface ProgramSource {
         /** The ID of the image with these versions, such as its digest. */
         String id(Versions versions);
+
+        /** The versions of the images that exist. */
+        default List<Versions> versions() {
+            return List.of();
+        }
+
+        /** Builds the images of a topology, unless they exist. */
+        default void build(Topology topology, Consumer<String> progress) {}
 
         /**
          * Copies a file out of an image.

@@ -8,6 +8,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Patience;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
@@ -44,8 +45,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param address the private address, for the other nodes
  * @param link the session with its SSH server
+ * @param installer installs other versions of the agents; empty if the machine cannot get any
  */
-public record SshMachine(Topology topology, NodeSpec node, String address, SshLink link, Power power)
+public record SshMachine(
+        Topology topology, NodeSpec node, String address, SshLink link, Power power, Optional<Installer> installer)
         implements Machine {
     /** The shell command that sets the environment variables of the machine image, which a bare machine lacks. */
     public static final String ENVIRONMENT = "export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -74,6 +77,11 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
 
     private static final String UNPACK = "exec tar --extract --preserve-permissions --no-overwrite-dir --directory=/";
     private static final String LOOPBACK = "127.0.0.1";
+
+    /** A machine that cannot install other versions of the agents. */
+    public SshMachine(Topology topology, NodeSpec node, String address, SshLink link, Power power) {
+        this(topology, node, address, link, power, Optional.empty());
+    }
 
     @Override
     public URI consul() {
@@ -181,6 +189,15 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
             }
         } catch (IOException e) {
             throw new MachineException(node.name(), "cannot write files: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void install(Agent agent, String version) {
+        String program = "/opt/" + agent.label() + "/" + version + "/" + agent.label();
+        if (!exec(FILES_LIMIT, List.of("test", "-x", program)).succeeded()) {
+            installer.ifPresentOrElse(
+                    known -> known.install(this, agent, version), () -> Machine.super.install(agent, version));
         }
     }
 
@@ -341,6 +358,12 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
     @Override
     public String toString() {
         return node.name() + " (" + link + ", " + address + ")";
+    }
+
+    @FunctionalInterface
+    public interface Installer {
+        /** Puts an agent's program into {@code /opt/AGENT/VERSION}, where it appears only once it is whole. */
+        void install(SshMachine machine, Agent agent, String version);
     }
 
     @FunctionalInterface

@@ -1,6 +1,6 @@
 # Downloads the programs and checks them against their publishers' signatures and checksums.
 #
-# $1 Consul's version, $2 Nomad's version or empty, $3 Toxiproxy's version, $4 the address of HashiCorp's releases, $5 of Toxiproxy's,
+# $1 Consul's version, $2 Nomad's, $3 Toxiproxy's, each empty if it is not wanted, $4 the address of HashiCorp's releases, $5 of Toxiproxy's,
 # $6 Vault's version or empty, $7 the checksums of Toxiproxy and the CNI plugins, $8 the version of these or empty, $9 their address.
 # Standard input has HashiCorp's public key.
 # shellcheck shell=sh
@@ -30,18 +30,23 @@ hashicorp() {
     check "$1_$2_linux_$machine.zip" "$1.sums"
     perl -MIO::Uncompress::Unzip=:all -e 'unzip($ARGV[0] => $ARGV[1], Name => $ARGV[2], BinModeOut => 1) or die "$UnzipError\n"' \
         "$1_$2_linux_$machine.zip" "$1" "$1"
-    install -D -m 755 "$1" "/opt/$1/$2/$1"
+    # Under another name first, so that an interrupted copy is not taken for the program.
+    install -D -m 755 "$1" "/opt/$1/$2/arriving.$$"
+    sync "/opt/$1/$2/arriving.$$"
+    mv "/opt/$1/$2/arriving.$$" "/opt/$1/$2/$1"
 }
-hashicorp consul "$1" "$4"
+[ -z "$1" ] || hashicorp consul "$1" "$4"
 [ -z "$2" ] || hashicorp nomad "$2" "$4"
 if [ -n "${6:-}" ]; then
     hashicorp vault "$6" "$4"
     ln -sf "$6/vault" /opt/vault/vault
 fi
-echo "$7" | sed -n "s|  v$3/|  |p" >toxiproxy.sha256
-get "$5/v$3/toxiproxy-server-linux-$machine" "toxiproxy-server-linux-$machine"
-check "toxiproxy-server-linux-$machine" toxiproxy.sha256
-install -m 755 "toxiproxy-server-linux-$machine" /usr/local/bin/toxiproxy-server
+if [ -n "$3" ]; then
+    echo "$7" | sed -n "s|  v$3/|  |p" >toxiproxy.sha256
+    get "$5/v$3/toxiproxy-server-linux-$machine" "toxiproxy-server-linux-$machine"
+    check "toxiproxy-server-linux-$machine" toxiproxy.sha256
+    install -m 755 "toxiproxy-server-linux-$machine" /usr/local/bin/toxiproxy-server
+fi
 if [ -n "${8:-}" ]; then
     archive=cni-plugins-linux-$machine-v$8.tgz
     echo "$7" | sed -n "s|  v$8/|  |p" >cni.sha256
