@@ -1,6 +1,5 @@
 package io.nonet.cli;
 
-import io.nonet.cli.trial.RehearseCommand;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliCommand;
@@ -36,6 +35,7 @@ import io.nonet.cli.test.ScenarioCommand;
 import io.nonet.cli.test.SelftestCommand;
 import io.nonet.cli.test.TortureCommand;
 import io.nonet.cli.trial.InitCommand;
+import io.nonet.cli.trial.RehearseCommand;
 import io.nonet.cli.trial.TryCommand;
 import io.nonet.cli.use.EnvCommand;
 import io.nonet.cli.use.ForwardCommand;

@@ -60,6 +60,7 @@ class DifferencesPageTest {
                 table(When.ALWAYS),
                 table(When.ON_DOCKER),
                 Stream.of(Capability.values())
+                        .filter(feature -> feature != Capability.UPGRADES)
                         .map(feature -> "- " + feature.words() + "\n")
                         .collect(joining()));
         Path made = Files.writeString(Path.of("target/differences.md"), page);

@@ -1,12 +1,13 @@
 package io.nonet.cli;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -99,10 +100,15 @@ class RehearsalIT {
 
         rehearse(ExitCode.USAGE, "--to", "today");
         assertThat(rehearse(ExitCode.FAILED, "--to", "typo")).contains("server.hcl:4", "heartbeat_grase");
-        assertThat(rehearse(ExitCode.INCONCLUSIVE, "--to", "moved")).contains("client.servers").doesNotContain("192.0.2");
+        assertThat(rehearse(ExitCode.INCONCLUSIVE, "--to", "moved"))
+                .contains("client.servers")
+                .doesNotContain("192.0.2");
         assertThat(rehearse(ExitCode.UNUSABLE, "--to", "nomad=1.4.3")).contains("1.4.3");
-        assertThat(rehearse(ExitCode.USAGE, "--nomad", "1.4.3", "--to", "nomad=1.6.3", "--snapshot", "cut")).contains("nomad.snap");
-        assertThat(folder.resolve("runs")).satisfiesAnyOf(runs -> assertThat(runs).doesNotExist(), runs -> assertThat(runs).isDirectoryNotContaining("glob:**rehearse-desk"));
+        assertThat(rehearse(ExitCode.USAGE, "--nomad", "1.4.3", "--to", "nomad=1.6.3", "--snapshot", "cut"))
+                .contains("nomad.snap");
+        assertThat(folder.resolve("runs"))
+                .satisfiesAnyOf(runs -> assertThat(runs).doesNotExist(), runs -> assertThat(runs)
+                        .isDirectoryNotContaining("glob:**rehearse-desk"));
     }
 
     @Test
@@ -118,14 +124,16 @@ class RehearsalIT {
     void renamedMetadataShowsAtTheNextPlacement() throws Exception {
         write("next", SERVER, CLIENT.replace("zone", "area"));
 
-        assertThat(rehearse(ExitCode.FAILED, "--to", "next")).contains("${meta.zone}", "client.meta.zone", "client.hcl:4", "it works");
+        assertThat(rehearse(ExitCode.FAILED, "--to", "next"))
+                .contains("${meta.zone}", "client.meta.zone", "client.hcl:4", "it works");
     }
 
     @Test
     void aSettingThatOnlyANewClusterReadsGetsItsCommand() throws Exception {
         write("next", SERVER + "server { default_scheduler_config { scheduler_algorithm = \"spread\" } }", CLIENT);
 
-        assertThat(rehearse(ExitCode.FAILED, "--to", "next")).contains("binpack", "set-config -scheduler-algorithm=spread");
+        assertThat(rehearse(ExitCode.FAILED, "--to", "next"))
+                .contains("binpack", "set-config -scheduler-algorithm=spread");
     }
 
     @Test
@@ -139,19 +147,30 @@ class RehearsalIT {
 
     @Test
     void anUpgradeIsSafeAndGoesBackByItsSnapshot() throws Exception {
-        assertThat(rehearse(ExitCode.OK, "--nomad", "1.4.3", "--to", "nomad=1.6.3")).contains("minor version", "since the snapshot");
+        assertThat(rehearse(ExitCode.OK, "--nomad", "1.4.3", "--to", "nomad=1.6.3"))
+                .contains("minor version", "since the snapshot");
     }
 
     @Test
     void aNewLimitShowsAtTheNextPlacement() throws Exception {
-        Files.writeString(folder.resolve("desk.nomad"), JOB.replace("# more", "artifact { source = \"https://files.example/pages.zip\" }"));
+        Files.writeString(
+                folder.resolve("desk.nomad"),
+                JOB.replace("# more", "artifact { source = \"https://files.example/pages.zip\" }"));
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("pages.zip")))) {
             for (int page = 0; page < 5000; page++) {
                 zip.putNextEntry(new ZipEntry(page + ".html"));
             }
         }
 
-        assertThat(rehearse(ExitCode.FAILED, "--artifact", "pages.zip=pages.zip", "--nomad", "1.4.3", "--to", "nomad=1.6.3")).contains("decompression_file_count_limit");
+        assertThat(rehearse(
+                        ExitCode.FAILED,
+                        "--artifact",
+                        "pages.zip=pages.zip",
+                        "--nomad",
+                        "1.4.3",
+                        "--to",
+                        "nomad=1.6.3"))
+                .contains("decompression_file_count_limit");
     }
 
     @Test
@@ -160,8 +179,22 @@ class RehearsalIT {
         String name = "backup-" + secret.substring(0, 8);
         write("today", SERVER + "acl { enabled = true }", CLIENT + "acl { enabled = true }");
         try {
-            nonet(ExitCode.OK, "up", "--name", name, "--like", "today", "--layout", "single", "--nomad", "1.4.3", "--offline");
-            Files.writeString(folder.resolve("fill.sh"), "echo 'namespace { policy = \"read\" }' | nomad acl policy apply unnamed - && nomad var put desk/db password=" + secret);
+            nonet(
+                    ExitCode.OK,
+                    "up",
+                    "--name",
+                    name,
+                    "--like",
+                    "today",
+                    "--layout",
+                    "single",
+                    "--nomad",
+                    "1.4.3",
+                    "--offline");
+            Files.writeString(
+                    folder.resolve("fill.sh"),
+                    "echo 'namespace { policy = \"read\" }' | nomad acl policy apply unnamed - && nomad var put desk/db password="
+                            + secret);
             nonet(ExitCode.OK, "cp", "--name", name, "fill.sh", "node-0:/tmp/fill.sh");
             nonet(ExitCode.OK, "exec", "--name", name, "node-0", "--", "sh", "-c", "sh /tmp/fill.sh >/dev/null");
             nonet(ExitCode.OK, "snapshot", "save", "--name", name, "backup");
@@ -169,9 +202,21 @@ class RehearsalIT {
             nonet(ExitCode.OK, "down", "--name", name);
         }
 
-        assertThat(rehearse(ExitCode.FAILED, "--nomad", "1.4.3", "--to", "nomad=1.6.3", "--snapshot", "backup", "--verbose")).contains("policy unnamed", "got 500").doesNotContain(secret);
+        assertThat(rehearse(
+                        ExitCode.FAILED,
+                        "--nomad",
+                        "1.4.3",
+                        "--to",
+                        "nomad=1.6.3",
+                        "--snapshot",
+                        "backup",
+                        "--verbose"))
+                .contains("policy unnamed", "got 500")
+                .doesNotContain(secret);
         try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
-            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(secret));
+            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(file)
+                    .content(StandardCharsets.ISO_8859_1)
+                    .doesNotContain(secret));
         }
     }
 
@@ -182,13 +227,16 @@ class RehearsalIT {
     }
 
     private String rehearse(int exitCode, String... more) throws Exception {
-        return nonet(exitCode, Stream.concat(Stream.of("rehearse", "desk.nomad", "--like", "today", "--offline"), Stream.of(more)).toArray(String[]::new));
+        return nonet(
+                exitCode,
+                Stream.concat(Stream.of("rehearse", "desk.nomad", "--like", "today", "--offline"), Stream.of(more))
+                        .toArray(String[]::new));
     }
 
     /** Returns all that it has printed, as one line. */
     private String nonet(int exitCode, String... words) throws Exception {
         TestingCommand run = TestingCommand.start(folder, words);
-        assertThat(run.exitCode()).as(run.said()).isEqualTo(exitCode);
-        return run.said().replaceAll("\\s+", " ");
+        run.requireExit(exitCode, Duration.ofMinutes(10));
+        return run.printed().replaceAll("\\s+", " ");
     }
 }

@@ -71,9 +71,14 @@ record TestingCommand(Process process, Path output, Path errors) {
         } finally {
             end();
         }
-        String printed = said() + read(output);
+        String printed = printed();
         assertThat(hasEnded).as("it has ended: %s", printed).isTrue();
         assertThat(process.exitValue()).as("the exit code after: %s", printed).isEqualTo(expected);
+    }
+
+    /** What the command has printed on standard error, and then on standard output. */
+    String printed() {
+        return said() + read(output);
     }
 
     /** What the command has printed on standard error. */

@@ -1,6 +1,5 @@
 package io.nonet.cluster;
 
-import java.util.LinkedHashMap;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.MutualTls;

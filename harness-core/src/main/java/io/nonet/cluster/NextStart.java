@@ -1,9 +1,9 @@
 package io.nonet.cluster;
 
-import io.nonet.topology.Subnet;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.config.MachineFiles;
@@ -34,7 +34,8 @@ record NextStart(Cluster cluster, NodeSpec node, Agent agent, Addresses addresse
         if (!version.equals(cluster.topology().versions(node).of(agent))) {
             cluster.place().require(Capability.UPGRADES);
             machine.install(agent, version);
-            machine.write(MachineFiles.upgrade(agent, version, path -> machine.run(LIMIT, "cannot read " + path, List.of("cat", path))));
+            machine.write(MachineFiles.upgrade(
+                    agent, version, path -> machine.run(LIMIT, "cannot read " + path, List.of("cat", path))));
             cluster.recordUpgrade(node, agent, version);
         }
         List<String> remove = new ArrayList<>(List.of("rm", "-f"));
@@ -43,22 +44,28 @@ record NextStart(Cluster cluster, NodeSpec node, Agent agent, Addresses addresse
         // Only those that differ, since a trial may have added to the others.
         next.entrySet().stream()
                 .filter(file -> !file.getValue().equals(old.get(file.getKey())))
-                .forEach(file -> machine.write(List.of(new MachineFile(file.getKey(), file.getValue().content(), file.getValue().mode()))));
+                .forEach(file -> machine.write(List.of(new MachineFile(
+                        file.getKey(),
+                        file.getValue().content(),
+                        file.getValue().mode()))));
     }
 
     private Map<String, NodeFiles.Text> files(Topology topology) {
-        Map<String, NodeFiles.Text> files = new HashMap<>(NodeFiles.render(topology, topology.node(node.name()), addresses, new NodeFiles.Secrets() {
-            @Override
-            public String gossipKey(Agent whose) {
-                return cluster.directory().readGossipKey(whose).orElseThrow();
-            }
+        Map<String, NodeFiles.Text> files = new HashMap<>(
+                NodeFiles.render(topology, topology.node(node.name()), addresses, new NodeFiles.Secrets() {
+                    @Override
+                    public String gossipKey(Agent whose) {
+                        return cluster.directory().readGossipKey(whose).orElseThrow();
+                    }
 
-            @Override
-            public String token(String name) {
-                return cluster.token(name);
-            }
-        }));
-        files.keySet().removeIf(path -> !path.startsWith("/etc/" + agent.label() + ".d/") && !(agent == Agent.NOMAD && path.endsWith("/host-volumes")));
+                    @Override
+                    public String token(String name) {
+                        return cluster.token(name);
+                    }
+                }));
+        files.keySet()
+                .removeIf(path -> !path.startsWith("/etc/" + agent.label() + ".d/")
+                        && !(agent == Agent.NOMAD && path.endsWith("/host-volumes")));
         return files;
     }
 }

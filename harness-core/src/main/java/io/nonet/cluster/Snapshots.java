@@ -1,6 +1,5 @@
 package io.nonet.cluster;
 
-import io.nonet.topology.Topology;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.Member;
@@ -9,6 +8,7 @@ import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.VersionNumber;
 import java.io.IOException;
@@ -135,7 +135,10 @@ public final class Snapshots {
     }
 
     private static List<Path> filesIn(Path folder, String remedy) {
-        List<Path> files = Stream.of(Agent.values()).map(agent -> file(folder, agent)).filter(Files::exists).toList();
+        List<Path> files = Stream.of(Agent.values())
+                .map(agent -> file(folder, agent))
+                .filter(Files::exists)
+                .toList();
         if (files.isEmpty()) {
             throw SnapshotFile.wrong(folder, "it has neither consul.snap nor nomad.snap. " + remedy);
         }
@@ -151,7 +154,8 @@ public final class Snapshots {
         for (Path path : filesIn(folder, "Name a folder with one or both.")) {
             SnapshotFile snapshot = SnapshotFile.read(path, Set.of());
             if (!topology.agents().contains(snapshot.agent())) {
-                throw SnapshotFile.wrong(path, "the cluster has no " + snapshot.agent().title() + ".");
+                throw SnapshotFile.wrong(
+                        path, "the cluster has no " + snapshot.agent().title() + ".");
             }
             requireNotNewer(snapshot, topology);
         }

@@ -22,10 +22,12 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
     List<String> lines() {
         List<JobTried> change = of(Disturbance.CHANGE);
         List<JobTried> back = of(Disturbance.WAY_BACK);
-        List<String> texts = new ArrayList<>(List.of("Result: " + verdict(change) + (result.substitutes().standIns() ? ", with stand-ins." : ".")));
+        List<String> texts = new ArrayList<>(
+                List.of("Result: " + verdict(change) + (result.substitutes().standIns() ? ", with stand-ins." : ".")));
         if (!change.isEmpty() && !hasPassed(change)) {
             texts.add(problem(change));
-        } else if (result.verdict() != Verdict.PASSED && back.stream().allMatch(one -> one.verdict() == Verdict.PASSED)) {
+        } else if (result.verdict() != Verdict.PASSED
+                && back.stream().allMatch(one -> one.verdict() == Verdict.PASSED)) {
             texts.add(result.reason());
         }
         texts.add("");
@@ -36,8 +38,15 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
             texts.add("Longest outage: " + outage(change) + ".");
         }
         if (!back.isEmpty()) {
-            String failed = back.stream().anyMatch(one -> one.verdict() == Verdict.FAILED) ? "it does not work. " : "not shown. ";
-            texts.add("Going back: " + (hasPassed(back) ? "it works. Longest outage: " + outage(back) + ". " + String.join(" ", notes(back, FindingType.WAY_BACK)) : failed + problem(back)).strip());
+            String failed = back.stream().anyMatch(one -> one.verdict() == Verdict.FAILED)
+                    ? "it does not work. "
+                    : "not shown. ";
+            texts.add("Going back: "
+                    + (hasPassed(back)
+                                    ? "it works. Longest outage: " + outage(back) + ". "
+                                            + String.join(" ", notes(back, FindingType.WAY_BACK))
+                                    : failed + problem(back))
+                            .strip());
         }
         if (isVerbose) {
             notes(change, FindingType.RUNBOOK).forEach(steps -> texts.add("\nThe change:\n" + steps));
@@ -45,7 +54,11 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
         } else if (!change.isEmpty()) {
             texts.add("The report and --verbose have the steps as a runbook.");
         }
-        return String.join("\n", texts).strip().lines().flatMap(line -> line.isEmpty() ? Stream.of(line) : Paragraphs.wrap(line, 0).stream()).toList();
+        return String.join("\n", texts)
+                .strip()
+                .lines()
+                .flatMap(line -> line.isEmpty() ? Stream.of(line) : Paragraphs.wrap(line, 0).stream())
+                .toList();
     }
 
     private String verdict(List<JobTried> change) {
@@ -55,7 +68,8 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
         if (result.verdict() != Verdict.FAILED) {
             return result.verdict() == Verdict.UNSUPPORTED ? "unsupported" : "inconclusive";
         }
-        boolean isOfChange = !change.isEmpty() || result.otherFindings().stream().anyMatch(FindingType.UNSAFE_CHANGE::matches);
+        boolean isOfChange =
+                !change.isEmpty() || result.otherFindings().stream().anyMatch(FindingType.UNSAFE_CHANGE::matches);
         if (!isOfChange) {
             return "not rehearsed, since a job does not run today";
         }
@@ -63,7 +77,9 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
     }
 
     private List<JobTried> of(Disturbance round) {
-        return result.disturbances().stream().filter(one -> one.disturbance().equals(round.label())).toList();
+        return result.disturbances().stream()
+                .filter(one -> one.disturbance().equals(round.label()))
+                .toList();
     }
 
     private static boolean hasPassed(List<JobTried> round) {
@@ -73,23 +89,37 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
     /** A failed step explains what else has gone wrong. */
     private static String problem(List<JobTried> round) {
         return Stream.concat(
-                        Stream.concat(notes(round, FindingType.UNSAFE_CHANGE).stream(), notes(round, FindingType.NO_WAY_BACK).stream()),
-                        round.stream().filter(one -> one.verdict() != Verdict.PASSED).map(JobTried::reason))
+                        Stream.concat(
+                                notes(round, FindingType.UNSAFE_CHANGE).stream(),
+                                notes(round, FindingType.NO_WAY_BACK).stream()),
+                        round.stream()
+                                .filter(one -> one.verdict() != Verdict.PASSED)
+                                .map(JobTried::reason))
                 .findFirst()
                 .orElseThrow();
     }
 
     private static List<String> notes(List<JobTried> round, FindingType type) {
-        return round.stream().flatMap(one -> one.findings().stream()).filter(type::matches).map(Finding::text).distinct().toList();
+        return round.stream()
+                .flatMap(one -> one.findings().stream())
+                .filter(type::matches)
+                .map(Finding::text)
+                .distinct()
+                .toList();
     }
 
     private static String outage(List<JobTried> round) {
         int requests = round.stream().mapToInt(one -> one.requests().orElse(0)).sum();
-        int failed = round.stream().mapToInt(one -> one.failedRequests().orElse(0)).sum();
+        int failed =
+                round.stream().mapToInt(one -> one.failedRequests().orElse(0)).sum();
         if (requests == 0) {
             return "not measured, since no service got requests";
         }
-        Duration longest = round.stream().flatMap(one -> one.longestSilence().stream()).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
-        return (failed == 0 ? "none" : Phrases.seconds(longest)) + " (" + failed + " of " + requests + " requests failed)";
+        Duration longest = round.stream()
+                .flatMap(one -> one.longestSilence().stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        return (failed == 0 ? "none" : Phrases.seconds(longest)) + " (" + failed + " of " + requests
+                + " requests failed)";
     }
 }

@@ -1,7 +1,5 @@
 package io.nonet.cluster.internal;
 
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.topology.Agent;
@@ -17,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Has Consul and Nomad validate the files of {@code --like}, on a machine without a network. */
 public final class AgentValidation {
@@ -64,9 +64,14 @@ public final class AgentValidation {
     public static Optional<String> refusal(Machine machine, Agent agent, Topology topology, Predicate<String> counts) {
         String version = topology.versions().of(agent);
         KeyCheck check = new KeyCheck(topology, agent, files -> run(machine, agent, version, files));
-        String keys = check.refusedKeys().stream().filter(key -> counts.test(key.substring(key.lastIndexOf(' ') + 1))).collect(Collectors.joining(", "));
-        return (keys.isEmpty() ? check.refusedValues(topology.nodes(agent)) : Optional.of("it does not know these keys: " + keys))
-                .map(words -> agent.title() + " " + version + " would not start with " + topology.like().orElseThrow().folder() + ": " + words);
+        String keys = check.refusedKeys().stream()
+                .filter(key -> counts.test(key.substring(key.lastIndexOf(' ') + 1)))
+                .collect(Collectors.joining(", "));
+        return (keys.isEmpty()
+                        ? check.refusedValues(topology.nodes(agent))
+                        : Optional.of("it does not know these keys: " + keys))
+                .map(words -> agent.title() + " " + version + " would not start with "
+                        + topology.like().orElseThrow().folder() + ": " + words);
     }
 
     private static Optional<String> run(Machine machine, Agent agent, String version, Map<String, String> files) {

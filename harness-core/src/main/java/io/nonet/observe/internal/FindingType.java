@@ -661,15 +661,31 @@ public enum FindingType {
             "Canaries got users' requests before their promotion.",
             "If they should not, give them `canary_tags` that your balancer ignores."),
     NOT_HIT(Gravity.NOTE, Accept.NO, "The disturbance hit no instance of this group.", "Aim at it with `--service`."),
-    CHANGE(Gravity.NOTE, Accept.NO, "The text names the settings and versions that a rehearsal has changed, or what the vendor says against them.", "Check that you meant to change them."),
+    CHANGE(
+            Gravity.NOTE,
+            Accept.NO,
+            "The text names the settings and versions that a rehearsal has changed, or what the vendor says against them.",
+            "Check that you meant to change them."),
     NOT_REHEARSED(
             Gravity.NOTE,
             Accept.NO,
             "These settings differ, and the cluster did not get them. Nonet replaces addresses, certificates and tokens, and cannot change the roles of running nodes.",
             "The result says nothing about them. Test them in another way."),
-    FAILS_ANYWAY(Gravity.NOTE, Accept.NO, "The job has these findings whenever its instances are replaced, so they do not count against a change.", "`nonet try` tells more about them."),
-    WAY_BACK(Gravity.NOTE, Accept.NO, "The text says what is lost by going back to the old versions, which needs the snapshot from before the upgrade.", "Save a snapshot just before you upgrade."),
-    RUNBOOK(Gravity.NOTE, Accept.NO, "The text has the steps of a rehearsal in their order.", "Take the same steps in production."),
+    FAILS_ANYWAY(
+            Gravity.NOTE,
+            Accept.NO,
+            "The job has these findings whenever its instances are replaced, so they do not count against a change.",
+            "`nonet try` tells more about them."),
+    WAY_BACK(
+            Gravity.NOTE,
+            Accept.NO,
+            "The text says what is lost by going back to the old versions, which needs the snapshot from before the upgrade.",
+            "Save a snapshot just before you upgrade."),
+    RUNBOOK(
+            Gravity.NOTE,
+            Accept.NO,
+            "The text has the steps of a rehearsal in their order.",
+            "Take the same steps in production."),
     PLAN(
             Gravity.NOTE,
             Accept.NO,

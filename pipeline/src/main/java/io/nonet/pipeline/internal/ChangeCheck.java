@@ -17,7 +17,10 @@ final class ChangeCheck {
 
     /** Empty if the trial is no rehearsal, or only a cluster can tell more. */
     static Optional<TrialOutcome> outcome(Host host, ReadJob job) {
-        return job.request().change().flatMap(change -> ending(host, change)).map(ending -> TrialOutcome.without(job.request(), TrialOutcome.End.JUDGED, ending));
+        return job.request()
+                .change()
+                .flatMap(change -> ending(host, change))
+                .map(ending -> TrialOutcome.without(job.request(), TrialOutcome.End.JUDGED, ending));
     }
 
     private static Optional<Ending> ending(Host host, PlannedChange change) {
@@ -27,7 +30,10 @@ final class ChangeCheck {
         host.buildImagesOnly(next);
         try (LoneMachine lone = host.engine().get().loneMachine(next.versions())) {
             return change.refusal(lone.machine())
-                    .map(words -> new Ending(Verdict.FAILED, words + "\nIt showed before the launch, when the agent validated the files.", FindingType.UNSAFE_CHANGE))
+                    .map(words -> new Ending(
+                            Verdict.FAILED,
+                            words + "\nIt showed before the launch, when the agent validated the files.",
+                            FindingType.UNSAFE_CHANGE))
                     .or(() -> change.whyPointless().map(words -> new Ending(Verdict.INCONCLUSIVE, words)));
         }
     }

@@ -1,7 +1,5 @@
 package io.nonet.pipeline.internal;
 
-import io.nonet.trial.internal.change.PlannedChange;
-import io.nonet.pipeline.internal.request.ChangeRequest;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
@@ -25,11 +23,13 @@ import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.read.Regressions;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.request.ChangeRequest;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.git.OldFiles;
@@ -265,7 +265,8 @@ public final class Pipeline implements AutoCloseable {
             if (change.isEmpty()) {
                 return job;
             }
-            PlannedChange planned = change.get().from(job.cluster().base(), job.cluster().fitting().choice());
+            PlannedChange planned = change.get()
+                    .from(job.cluster().base(), job.cluster().fitting().choice());
             planned.requirePossible();
             return job.with(job.request().rehearsing(planned));
         } catch (Refusal e) {
@@ -331,7 +332,12 @@ public final class Pipeline implements AutoCloseable {
                 job.with(job.request().forJobs(parsed, cluster.topology())),
                 parsed,
                 cluster,
-                launched -> frontend.command(Stream.of(list.words(job, launched), change.map(ChangeRequest::words).orElse(List.of()), moreWords).flatMap(List::stream).toList()));
+                launched -> frontend.command(Stream.of(
+                                list.words(job, launched),
+                                change.map(ChangeRequest::words).orElse(List.of()),
+                                moreWords)
+                        .flatMap(List::stream)
+                        .toList()));
     }
 
     /** Whether its file shows that it cannot start. A job whose failed start is accepted keeps that finding. */

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  */
 public record AgentChange(Topology from, Topology to) {
     /** Nonet's certificates, resolver and tokens are made for today's values of these. */
-    private static final Predicate<AgentSetting> STAYS = setting -> setting.key().matches("(alt_)?domain");
+    private static final Predicate<AgentSetting> STAYS =
+            setting -> setting.key().matches("(alt_)?domain");
 
     /**
      * One setting, or the version of an agent.
@@ -45,19 +46,35 @@ public record AgentChange(Topology from, Topology to) {
         Set<Difference> found = new LinkedHashSet<>();
         for (Agent agent : from.agents()) {
             if (changesVersion(agent)) {
-                found.add(new Difference(agent, "", "", agent.title() + " from " + from.versionsOf(agent) + " to " + to.versionsOf(agent), true));
+                found.add(new Difference(
+                        agent,
+                        "",
+                        "",
+                        agent.title() + " from " + from.versionsOf(agent) + " to " + to.versionsOf(agent),
+                        true));
             }
         }
         for (Profile today : profiles(from)) {
             counterpart(today).ifPresent(next -> found.addAll(between(today, next)));
         }
         for (Profile next : profiles(to)) {
-            if (profiles(from).stream().noneMatch(today -> counterpart(today).equals(Optional.of(next))) && !names(next).isEmpty()) {
-                found.add(new Difference(next.agent(), "machines", "", "a further kind of machine (" + String.join(", ", names(next)) + ")", false));
+            if (profiles(from).stream().noneMatch(today -> counterpart(today).equals(Optional.of(next)))
+                    && !names(next).isEmpty()) {
+                found.add(new Difference(
+                        next.agent(),
+                        "machines",
+                        "",
+                        "a further kind of machine (" + String.join(", ", names(next)) + ")",
+                        false));
             }
         }
         if (from.connect() && from.versions().hasGrpcTlsPort() != to.versions().hasGrpcTlsPort()) {
-            found.add(new Difference(Agent.CONSUL, "ports.grpc_tls", "", "the split of Consul's ports.grpc and ports.grpc_tls, which Nonet sets itself", false));
+            found.add(new Difference(
+                    Agent.CONSUL,
+                    "ports.grpc_tls",
+                    "",
+                    "the split of Consul's ports.grpc and ports.grpc_tls, which Nonet sets itself",
+                    false));
         }
         return List.copyOf(found);
     }
@@ -71,7 +88,10 @@ public record AgentChange(Topology from, Topology to) {
     }
 
     private static List<String> names(Profile profile) {
-        return profile.files().stream().map(CleanFile::name).filter(name -> !name.equals(CleanFile.NONETS)).toList();
+        return profile.files().stream()
+                .map(CleanFile::name)
+                .filter(name -> !name.equals(CleanFile.NONETS))
+                .toList();
     }
 
     /** The same agent in the next files: with the same role, and as far as possible the same files and nodes. */
@@ -79,11 +99,15 @@ public record AgentChange(Topology from, Topology to) {
         NodeSpec node = today.nodes().get(0);
         Role servers = today.agent().servers();
         List<Profile> alike = profiles(to).stream()
-                .filter(next -> next.agent() == today.agent() && next.nodes().get(0).is(servers) == node.is(servers))
+                .filter(next ->
+                        next.agent() == today.agent() && next.nodes().get(0).is(servers) == node.is(servers))
                 .toList();
         Predicate<Profile> hasFiles = next -> names(next).equals(names(today));
-        Predicate<Profile> hasNode = next -> next.nodes().stream().anyMatch(other -> other.name().equals(node.name()));
-        return Stream.of(hasFiles.and(hasNode), hasFiles, hasNode, next -> true).flatMap(isIt -> alike.stream().filter(isIt)).findFirst();
+        Predicate<Profile> hasNode =
+                next -> next.nodes().stream().anyMatch(other -> other.name().equals(node.name()));
+        return Stream.of(hasFiles.and(hasNode), hasFiles, hasNode, next -> true)
+                .flatMap(isIt -> alike.stream().filter(isIt))
+                .findFirst();
     }
 
     private List<Difference> between(Profile today, Profile next) {
@@ -93,16 +117,30 @@ public record AgentChange(Topology from, Topology to) {
         all.putAll(wanted);
         List<Difference> found = new ArrayList<>();
         all.forEach((key, setting) -> {
-            if (old.containsKey(key) && wanted.containsKey(key) && old.get(key).values().equals(setting.values())) {
+            if (old.containsKey(key)
+                    && wanted.containsKey(key)
+                    && old.get(key).values().equals(setting.values())) {
                 return;
             }
             Optional<Row> row = SettingTable.find(today.agent(), setting);
             Optional<String> before = old.containsKey(key) ? onNode(from, today, old.get(key)) : Optional.empty();
             Optional<String> after = wanted.containsKey(key) ? onNode(to, next, setting) : Optional.empty();
-            boolean isRehearsed = row.isPresent() && !before.equals(after) && (after.isPresent() || !wanted.containsKey(key));
-            String name = Hole.shown(row.filter(one -> one.treatment() == Treatment.REPLACED).map(one -> one.nameOf(setting)).orElse(key));
-            String how = !isRehearsed ? "" : after.map(value -> before.map(was -> " from " + was + " to ").orElse(" = ") + value).orElse(" is removed");
-            found.add(new Difference(today.agent(), key, after.orElse(""), LikeSummary.printable(name + how + " (" + setting.place() + ")"), isRehearsed));
+            boolean isRehearsed =
+                    row.isPresent() && !before.equals(after) && (after.isPresent() || !wanted.containsKey(key));
+            String name = Hole.shown(row.filter(one -> one.treatment() == Treatment.REPLACED)
+                    .map(one -> one.nameOf(setting))
+                    .orElse(key));
+            String how = !isRehearsed
+                    ? ""
+                    : after.map(value ->
+                                    before.map(was -> " from " + was + " to ").orElse(" = ") + value)
+                            .orElse(" is removed");
+            found.add(new Difference(
+                    today.agent(),
+                    key,
+                    after.orElse(""),
+                    LikeSummary.printable(name + how + " (" + setting.place() + ")"),
+                    isRehearsed));
         });
         return found;
     }
@@ -111,7 +149,10 @@ public record AgentChange(Topology from, Topology to) {
     private static Map<String, AgentSetting> stated(Topology topology, Profile profile) {
         Map<String, AgentSetting> byKey = new LinkedHashMap<>();
         AgentSettings.innermost(topology.like().orElseThrow().withheld().stated(profile)).stream()
-                .filter(setting -> setting.form() != Form.BLOCK || SettingTable.find(profile.agent(), setting).filter(Row::isBlock).isPresent())
+                .filter(setting -> setting.form() != Form.BLOCK
+                        || SettingTable.find(profile.agent(), setting)
+                                .filter(Row::isBlock)
+                                .isPresent())
                 .forEach(setting -> byKey.put(setting.key(), setting));
         return byKey;
     }
@@ -121,22 +162,35 @@ public record AgentChange(Topology from, Topology to) {
         NodeSpec node = profile.nodes().get(0);
         boolean isClient = profile.agent() == Agent.NOMAD && node.is(Role.NOMAD_CLIENT);
         if (isClient && setting.isWithin("client.meta")) {
-            return Optional.ofNullable(node.client().meta().get(setting.path().get(setting.path().size() - 1))).map(value -> '"' + value + '"');
+            return Optional.ofNullable(node.client()
+                            .meta()
+                            .get(setting.path().get(setting.path().size() - 1)))
+                    .map(value -> '"' + value + '"');
         }
         if (isClient && setting.key().matches("client\\.host_volume\\.[^.]+\\.path")) {
             return Optional.of("a folder");
         }
-        Optional<Row> row = SettingTable.find(profile.agent(), setting).filter(one -> one.versions().contains(topology.versions().of(profile.agent())));
+        Optional<Row> row = SettingTable.find(profile.agent(), setting)
+                .filter(one -> one.versions().contains(topology.versions().of(profile.agent())));
         if (row.filter(one -> one.treatment() == Treatment.DERIVED).isPresent()) {
-            return Optional.of(ConfigurationWriter.value(setting)).filter(any -> isClient && row.get().detail().matches("groups|drivers|datacenter"));
+            return Optional.of(ConfigurationWriter.value(setting))
+                    .filter(any -> isClient && row.get().detail().matches("groups|drivers|datacenter"));
         }
-        if (row.filter(one -> one.treatment() == Treatment.HONOURED).isEmpty() || stays(setting) || UserBehaviour.isTooQuiet(setting)) {
+        if (row.filter(one -> one.treatment() == Treatment.HONOURED).isEmpty()
+                || stays(setting)
+                || UserBehaviour.isTooQuiet(setting)) {
             return Optional.empty();
         }
         // Only metadata and labels are masked.
-        return Optional.of(setting.key().matches("(node_meta|ui\\.label)\\..*")
-                ? topology.like().orElseThrow().settings(profile.agent(), node).last(setting.key()).map(ConfigurationWriter::value).orElse("")
-                : ConfigurationWriter.value(setting));
+        return Optional.of(
+                setting.key().matches("(node_meta|ui\\.label)\\..*")
+                        ? topology.like()
+                                .orElseThrow()
+                                .settings(profile.agent(), node)
+                                .last(setting.key())
+                                .map(ConfigurationWriter::value)
+                                .orElse("")
+                        : ConfigurationWriter.value(setting));
     }
 
     private boolean stays(AgentSetting setting) {
@@ -147,7 +201,9 @@ public record AgentChange(Topology from, Topology to) {
     public Topology applyTo(Topology running) {
         Topology changed = running;
         for (Agent agent : Agent.values()) {
-            changed = changesVersion(agent) ? changed.withVersion(agent, to.versions().of(agent)) : changed;
+            changed = changesVersion(agent)
+                    ? changed.withVersion(agent, to.versions().of(agent))
+                    : changed;
         }
         if (running.like().isEmpty() || profiles(from).equals(profiles(to))) {
             return changed;
@@ -156,8 +212,14 @@ public record AgentChange(Topology from, Topology to) {
         List<Profile> mapped = new ArrayList<>();
         for (int i = 0; i < today.profiles().size(); i++) {
             Profile own = today.profiles().get(i);
-            List<CleanFile> files = counterpart(profiles(from).get(i)).orElse(own).files().stream().map(file -> file.without(this::stays)).toList();
-            mapped.add(Profile.of(own.agent(), own.nodes(), files).with(own.files().stream().flatMap(file -> file.settings().stream()).filter(this::stays).toList()));
+            List<CleanFile> files = counterpart(profiles(from).get(i)).orElse(own).files().stream()
+                    .map(file -> file.without(this::stays))
+                    .toList();
+            mapped.add(Profile.of(own.agent(), own.nodes(), files)
+                    .with(own.files().stream()
+                            .flatMap(file -> file.settings().stream())
+                            .filter(this::stays)
+                            .toList()));
         }
         AgentProfiles next = new AgentProfiles(to.like().orElseThrow().folder(), mapped, List.of());
         List<NodeSpec> nodes = new ArrayList<>();
@@ -166,10 +228,19 @@ public record AgentChange(Topology from, Topology to) {
             NodeSpec after = today.nearest(Agent.NOMAD, Role.NOMAD_CLIENT.label(), node)
                     .filter(any -> node.is(Role.NOMAD_CLIENT))
                     .map(own -> profiles(from).get(today.profiles().indexOf(own)))
-                    .map(kind -> new NodeSpec(node.name(), node.runs(), changed(running, node, kind.nodes().get(0), counterpart(kind).orElse(kind).nodes().get(0))))
+                    .map(kind -> new NodeSpec(
+                            node.name(),
+                            node.runs(),
+                            changed(
+                                    running,
+                                    node,
+                                    kind.nodes().get(0),
+                                    counterpart(kind).orElse(kind).nodes().get(0))))
                     .orElse(node);
             nodes.add(after);
-            Stream.of(Agent.values()).filter(node::runs).forEach(agent -> ofNodes.add(Profile.of(agent, List.of(after), next.files(agent, node))));
+            Stream.of(Agent.values())
+                    .filter(node::runs)
+                    .forEach(agent -> ofNodes.add(Profile.of(agent, List.of(after), next.files(agent, node))));
         }
         return StatedProfile.with(new AgentProfiles(next.folder(), ofNodes, List.of()), changed, nodes);
     }
@@ -180,7 +251,8 @@ public record AgentChange(Topology from, Topology to) {
         ClientSettings old = kind.client();
         ClientSettings next = nextKind.client();
         Map<String, String> meta = new TreeMap<>(own.meta());
-        meta.keySet().removeIf(key -> old.meta().containsKey(key) && !next.meta().containsKey(key));
+        meta.keySet()
+                .removeIf(key -> old.meta().containsKey(key) && !next.meta().containsKey(key));
         next.meta().forEach((key, value) -> {
             if (!value.equals(old.meta().get(key))) {
                 meta.put(key, value);
@@ -188,7 +260,9 @@ public record AgentChange(Topology from, Topology to) {
         });
         Parts parts = new Parts(own, old, next);
         return new ClientSettings(
-                from.datacenter(kind).equals(to.datacenter(nextKind)) ? own.datacenter() : Optional.of(to.datacenter(nextKind)),
+                from.datacenter(kind).equals(to.datacenter(nextKind))
+                        ? own.datacenter()
+                        : Optional.of(to.datacenter(nextKind)),
                 parts.of(ClientSettings::nodeClass),
                 parts.of(ClientSettings::pool),
                 meta,

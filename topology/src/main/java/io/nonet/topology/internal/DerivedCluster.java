@@ -218,7 +218,10 @@ public record DerivedCluster(
         files.forEach(file ->
                 keys.computeIfAbsent(file.agent(), any -> new ArrayList<>()).addAll(KeyCheck.doubtful(file)));
         Map<String, List<AgentSetting>> stated = new LinkedHashMap<>();
-        nodes.forEach((node, machine) -> machine.agents().forEach(user -> stated.put(user.agent().label() + " " + node.name(), user.settings().all())));
+        nodes.forEach((node, machine) -> machine.agents()
+                .forEach(user -> stated.put(
+                        user.agent().label() + " " + node.name(),
+                        user.settings().all())));
         return new Withheld(values, keys, stated);
     }
 

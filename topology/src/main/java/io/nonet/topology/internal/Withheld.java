@@ -19,7 +19,10 @@ import java.util.function.UnaryOperator;
  * @param doubtfulKeys those that only the agent itself can tell from a typo, without their values
  * @param stated all settings of each kind of agent, by its label and the name of its first node
  */
-public record Withheld(Map<String, Map<String, String>> values, Map<Agent, List<AgentSetting>> doubtfulKeys, Map<String, List<AgentSetting>> stated) {
+public record Withheld(
+        Map<String, Map<String, String>> values,
+        Map<Agent, List<AgentSetting>> doubtfulKeys,
+        Map<String, List<AgentSetting>> stated) {
     /** Begins the value that a node has in place of masked metadata. */
     public static final String MASK = "replaced-by-nonet";
 
@@ -46,7 +49,8 @@ public record Withheld(Map<String, Map<String, String>> values, Map<Agent, List<
     }
 
     List<AgentSetting> stated(AgentProfiles.Profile profile) {
-        return stated.getOrDefault(profile.agent().label() + " " + profile.nodes().get(0).name(), List.of());
+        return stated.getOrDefault(
+                profile.agent().label() + " " + profile.nodes().get(0).name(), List.of());
     }
 
     /** The same cluster, whose clients have the chosen values. */

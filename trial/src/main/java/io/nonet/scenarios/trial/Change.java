@@ -33,7 +33,12 @@ public final class Change {
      * @throws io.nonet.topology.TopologyException if Nonet cannot make a cluster of one
      */
     public static Change ofFiles(Path today, Path next) {
-        return new Change(List.of(AgentFolder.read(today, today.toString(), List.of()), AgentFolder.read(next, next.toString(), List.of())), Map.of(), Optional.empty());
+        return new Change(
+                List.of(
+                        AgentFolder.read(today, today.toString(), List.of()),
+                        AgentFolder.read(next, next.toString(), List.of())),
+                Map.of(),
+                Optional.empty());
     }
 
     /** An upgrade of all agents of Consul or of Nomad. */
@@ -56,7 +61,8 @@ public final class Change {
     PlannedChange on(Topology running) {
         Topology from = files.isEmpty() ? running : withVersionsOf(running, files.get(0));
         if (!from.like().map(like -> like.profiles()).equals(running.like().map(like -> like.profiles()))) {
-            throw new IllegalArgumentException("Expected a cluster like " + from.like().orElseThrow().folder() + ", found another");
+            throw new IllegalArgumentException(
+                    "Expected a cluster like " + from.like().orElseThrow().folder() + ", found another");
         }
         Topology to = files.isEmpty() ? running : withVersionsOf(running, files.get(1));
         for (Map.Entry<Agent, String> version : versions.entrySet()) {

@@ -134,7 +134,10 @@ public enum Disturbance {
         }
         Set<String> wanted =
                 Arrays.stream(list.split(",", -1)).map(String::strip).collect(Collectors.toSet());
-        List<String> known = Arrays.stream(values()).filter(Disturbance::canBeChosen).map(Disturbance::label).toList();
+        List<String> known = Arrays.stream(values())
+                .filter(Disturbance::canBeChosen)
+                .map(Disturbance::label)
+                .toList();
         wanted.stream()
                 .filter(word -> !word.equals(ALL) && !word.equals(BASIC) && !known.contains(word))
                 .findFirst()

@@ -1,19 +1,19 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.run.Ending;
-import io.nonet.trial.internal.change.PlannedChange;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
+import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.fix.FoundChanges;
 import io.nonet.trial.internal.fix.SameCluster;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.round.RecordRequests;
+import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.TrialOutcome.End;

@@ -272,10 +272,23 @@ public final class TopologyChoice {
 
     /** The same cluster with the agents' files of another folder. It prints and validates nothing. */
     public Topology like(Path folder, String name) {
-        List<String> values = read().map(found -> TopologyFile.likeVars(found.name(), InputFile.text(found.path()), named -> InputFile.text(found.path().resolveSibling(named)))).orElse(List.of());
+        List<String> values = read().map(found -> TopologyFile.likeVars(
+                        found.name(),
+                        InputFile.text(found.path()),
+                        named -> InputFile.text(found.path().resolveSibling(named))))
+                .orElse(List.of());
         TopologyChoice other = new TopologyChoice(host.silent(), settings, Optional.empty());
         other.derived = Optional.of(AgentFolder.read(folder, name, likeVars(values)));
-        other.file = file.map(found -> new ReadFile(found.path(), found.name(), TopologyFile.parse(found.name(), InputFile.text(found.path()), named -> InputFile.text(found.path().resolveSibling(named)), any -> other.derived), found.keys(), found.isChosen()));
+        other.file = file.map(found -> new ReadFile(
+                found.path(),
+                found.name(),
+                TopologyFile.parse(
+                        found.name(),
+                        InputFile.text(found.path()),
+                        named -> InputFile.text(found.path().resolveSibling(named)),
+                        any -> other.derived),
+                found.keys(),
+                found.isChosen()));
         other.own = own;
         other.isRead = true;
         other.told.add(name);

@@ -37,7 +37,10 @@ record TrialLayout(
         ClusterChoice choice = fitted.job().cluster();
         // A check may keep its state in one file, so it runs on several clusters at once only if the user says so.
         Optional<Integer> wanted = choice.parallel().or(() -> request.check().map(any -> 1));
-        if (wanted.equals(Optional.of(1)) || choice.running().isPresent() || request.onlyStarts() || request.change().isPresent()) {
+        if (wanted.equals(Optional.of(1))
+                || choice.running().isPresent()
+                || request.onlyStarts()
+                || request.change().isPresent()) {
             return new TrialLayout(List.of(request.selection().all()), any -> topology, LaunchOrder.NONE, List.of());
         }
         List<JobModel> jobs =

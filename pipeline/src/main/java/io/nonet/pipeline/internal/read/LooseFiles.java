@@ -1,6 +1,5 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.trial.internal.run.SoundJob;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.settings.Settings;
@@ -19,6 +18,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.run.SoundJob;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +118,13 @@ public final class LooseFiles implements JobList {
     public ReadJob read(JobEntry entry, OldFiles git) {
         if (entry.files().isEmpty()) {
             host.say("nonet: no job was given, so a web service of Nonet's stands in for yours");
-            return new ReadJob(entry, new RequestReader(host, frontend).of(settings, List.of(SoundJob.anyFor(cluster.base()))).build(), cluster, List.of());
+            return new ReadJob(
+                    entry,
+                    new RequestReader(host, frontend)
+                            .of(settings, List.of(SoundJob.anyFor(cluster.base())))
+                            .build(),
+                    cluster,
+                    List.of());
         }
         String problem = unreadable.get(entry.files().get(0));
         if (problem != null) {

@@ -6,7 +6,6 @@ import io.nonet.scenarios.trial.Disturbance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Findings that do not fail a job.

@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -21,9 +21,13 @@ import java.util.stream.Stream;
  */
 public record ChangeRequest(Path folder, Settings settings) {
     public static final Key TO = Key.repeated(
-            "to", "FOLDER|AGENT=VERSION", "The change: a folder with the next files of your agents, or a version such as nomad=1.6.3. Repeatable.");
+            "to",
+            "FOLDER|AGENT=VERSION",
+            "The change: a folder with the next files of your agents, or a version such as nomad=1.6.3. Repeatable.");
     public static final Key SNAPSHOT = Key.text(
-            "snapshot", "FOLDER", "Begin with the state of consul.snap and nomad.snap in this folder. Its jobs stay stopped, and the cluster is offline.");
+            "snapshot",
+            "FOLDER",
+            "Begin with the state of consul.snap and nomad.snap in this folder. Its jobs stay stopped, and the cluster is offline.");
     public static final List<Key> KEYS = List.of(TO, SNAPSHOT);
 
     private static final String VERSIONS = "(?i)(consul|nomad)=[^,]*(,(consul|nomad)=[^,]*)?";
@@ -31,7 +35,12 @@ public record ChangeRequest(Path folder, Settings settings) {
     /** The same in the words of a command line that works in any folder. */
     public List<String> words() {
         return Stream.concat(
-                        settings.texts(TO).stream().flatMap(one -> Stream.of(TO.option(), one.matches(VERSIONS) ? one : folder.resolve(one).toString())),
+                        settings.texts(TO).stream()
+                                .flatMap(one -> Stream.of(
+                                        TO.option(),
+                                        one.matches(VERSIONS)
+                                                ? one
+                                                : folder.resolve(one).toString())),
                         snapshot().stream().flatMap(path -> Stream.of(SNAPSHOT.option(), path.toString())))
                 .toList();
     }
@@ -42,15 +51,21 @@ public record ChangeRequest(Path folder, Settings settings) {
 
     /** The change from the cluster that the user has chosen. */
     public PlannedChange from(Topology today, TopologyChoice choice) {
-        List<String> folders = settings.texts(TO).stream().filter(one -> !one.matches(VERSIONS)).toList();
+        List<String> folders = settings.texts(TO).stream()
+                .filter(one -> !one.matches(VERSIONS))
+                .toList();
         if (folders.size() > 1) {
             throw TO.wrong("expected one folder, or versions such as nomad=1.6.3, found " + String.join(", ", folders));
         }
         if (!folders.isEmpty() && today.like().isEmpty()) {
-            throw TO.wrong("expected with --like, which names the files of today. For an upgrade, write nomad=VERSION or consul=VERSION");
+            throw TO.wrong(
+                    "expected with --like, which names the files of today. For an upgrade, write nomad=VERSION or consul=VERSION");
         }
         Topology next = folders.isEmpty() ? today : choice.like(folder.resolve(folders.get(0)), folders.get(0));
-        for (String asked : settings.texts(TO).stream().filter(one -> one.matches(VERSIONS)).flatMap(one -> Stream.of(one.split(",", -1))).toList()) {
+        for (String asked : settings.texts(TO).stream()
+                .filter(one -> one.matches(VERSIONS))
+                .flatMap(one -> Stream.of(one.split(",", -1)))
+                .toList()) {
             String[] parts = asked.split("=", 2);
             Agent agent = Agent.valueOf(parts[0].toUpperCase(Locale.ROOT));
             if (!today.agents().contains(agent) || parts[1].contains("=")) {

@@ -58,7 +58,8 @@ public final class AgentTexts {
         Map<String, String> real = new HashMap<>(files);
         // A repository's own files come before its samples.
         if (files.entrySet().stream()
-                .anyMatch(file -> !OF_SAMPLES.matcher(file.getKey()).matches() && AgentText.hasAgentsKeys(file.getValue()))) {
+                .anyMatch(file ->
+                        !OF_SAMPLES.matcher(file.getKey()).matches() && AgentText.hasAgentsKeys(file.getValue()))) {
             real.keySet()
                     .removeIf(path ->
                             OF_SAMPLES.matcher(path).matches() && !path.matches("(?s)(.*/)?inventor.*(?<!inventory)"));

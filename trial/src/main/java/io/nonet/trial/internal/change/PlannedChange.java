@@ -28,7 +28,8 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot) {
      */
     public void requirePossible() {
         if (agents.differences().isEmpty()) {
-            throw new JobFileException("There is no change to rehearse: the agents would run with the same settings and versions.");
+            throw new JobFileException(
+                    "There is no change to rehearse: the agents would run with the same settings and versions.");
         }
         VersionCheck.requireUpgradable(agents.from(), agents.applyTo(agents.from()));
         snapshot.ifPresent(folder -> Snapshots.requireRestorable(folder, agents.from()));
@@ -36,12 +37,17 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot) {
 
     /** In words, those that the cluster gets, or else the others. */
     public List<String> differences(boolean areRehearsed) {
-        return agents.differences().stream().filter(one -> one.isRehearsed() == areRehearsed).map(Difference::words).distinct().toList();
+        return agents.differences().stream()
+                .filter(one -> one.isRehearsed() == areRehearsed)
+                .map(Difference::words)
+                .distinct()
+                .toList();
     }
 
     /** Words if the rehearsal would change nothing. */
     public Optional<String> whyPointless() {
-        return Optional.of("Nothing was rehearsed, since Nonet replaces or leaves out all that differs: " + String.join(", ", differences(false)) + ".")
+        return Optional.of("Nothing was rehearsed, since Nonet replaces or leaves out all that differs: "
+                        + String.join(", ", differences(false)) + ".")
                 .filter(any -> differences(true).isEmpty());
     }
 
@@ -53,13 +59,17 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot) {
     public Optional<String> refusal(Machine machine) {
         List<String> refusals = agents.to().agents().stream()
                 .filter(any -> agents.to().like().isPresent())
-                .flatMap(agent -> AgentValidation.refusal(machine, agent, agents.to(), key -> isChanged(agent, key)).stream())
+                .flatMap(agent ->
+                        AgentValidation.refusal(machine, agent, agents.to(), key -> isChanged(agent, key)).stream())
                 .toList();
-        return refusals.isEmpty() ? Optional.empty() : Optional.of(refusals.stream().collect(Collectors.joining("\n")));
+        return refusals.isEmpty()
+                ? Optional.empty()
+                : Optional.of(refusals.stream().collect(Collectors.joining("\n")));
     }
 
     private boolean isChanged(Agent agent, String key) {
         return agents.changesVersion(agent)
-                || agents.differences().stream().anyMatch(one -> one.agent() == agent && (one.key() + ".").startsWith(key + "."));
+                || agents.differences().stream()
+                        .anyMatch(one -> one.agent() == agent && (one.key() + ".").startsWith(key + "."));
     }
 }

@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 
 /** Asks what each ACL policy allows, with a token that has only this policy. The tokens are made once, as real ones are before a change. */
 final class PolicyProbes {
-    private static final List<String> OF_CLUSTER = List.of("/v1/nodes", "/v1/agent/members", "/v1/operator/scheduler/configuration", "/v1/plugins", "/v1/acl/tokens");
+    private static final List<String> OF_CLUSTER = List.of(
+            "/v1/nodes", "/v1/agent/members", "/v1/operator/scheduler/configuration", "/v1/plugins", "/v1/acl/tokens");
     private static final List<String> OF_NAMESPACE = List.of("/v1/jobs", "/v1/vars", "/v1/scaling/policies");
-    private static final List<String> NAMED_RESOURCES = List.of("key", "service", "node", "session", "agent", "event", "query", "intention");
+    private static final List<String> NAMED_RESOURCES =
+            List.of("key", "service", "node", "session", "agent", "event", "query", "intention");
     private static final Pattern NAME = Pattern.compile("\"([\\w/.-]{1,100})\"\\s*+[:=]?\\s*+\\{");
     private static final int MOST_NAMES = 10;
 
@@ -34,9 +36,12 @@ final class PolicyProbes {
     Map<String, String> answers() {
         Map<String, String> answers = new ConcurrentHashMap<>();
         if (cluster.topology().acl()) {
-            StoredState.each(cluster.nomad().api().get("/v1/acl/policies").send(), policy -> askNomad(policy.path("Name").asText(), answers));
+            StoredState.each(
+                    cluster.nomad().api().get("/v1/acl/policies").send(),
+                    policy -> askNomad(policy.path("Name").asText(), answers));
             if (cluster.topology().hasConsul()) {
-                StoredState.each(cluster.consul().api().get("/v1/acl/policies").send(), policy -> askConsul(policy, answers));
+                StoredState.each(
+                        cluster.consul().api().get("/v1/acl/policies").send(), policy -> askConsul(policy, answers));
             }
         }
         return answers;
@@ -44,41 +49,78 @@ final class PolicyProbes {
 
     private void askNomad(String policy, Map<String, String> answers) {
         HttpApi operator = cluster.nomad().api();
-        String token = token("nomad " + policy, () -> operator.post("/v1/acl/token").json(Map.of("Name", "nonet-rehearsal", "Type", "client", "Policies", List.of(policy))).send());
+        String token = token("nomad " + policy, () -> operator.post("/v1/acl/token")
+                .json(Map.of("Name", "nonet-rehearsal", "Type", "client", "Policies", List.of(policy)))
+                .send());
         HttpApi holder = cluster.nomad().withToken(token).api();
         String subject = "Nomad's ACL policy " + policy + ": GET ";
-        OF_CLUSTER.forEach(path -> answers.put(subject + path, outcome(holder.get(path).accepting(ANY_ANSWER).send())));
-        String rules = operator.get("/v1/acl/policy/%s", policy).accepting(ANY_ANSWER).send().text().replace("\\\"", "\"");
+        OF_CLUSTER.forEach(path -> answers.put(
+                subject + path, outcome(holder.get(path).accepting(ANY_ANSWER).send())));
+        String rules = operator.get("/v1/acl/policy/{name}", policy)
+                .accepting(ANY_ANSWER)
+                .send()
+                .text()
+                .replace("\\\"", "\"");
         for (String namespace : names(rules, "default")) {
-            OF_NAMESPACE.forEach(path -> answers.put(subject + path + "?namespace=" + namespace, outcome(holder.withQuery("namespace", namespace).get(path).accepting(ANY_ANSWER).send())));
+            OF_NAMESPACE.forEach(path -> answers.put(
+                    subject + path + "?namespace=" + namespace,
+                    outcome(holder.withQuery("namespace", namespace)
+                            .get(path)
+                            .accepting(ANY_ANSWER)
+                            .send())));
         }
     }
 
     /** Only an error of the server has words, and only their beginning: the rest repeats the rules. */
     private static String outcome(ApiAnswer answer) {
-        String words = answer.status() == 500 ? " (" + answer.text().replaceFirst("(?s)^(rpc error: )*+([\\w ]{0,60}).*", "$2").strip() + ")" : "";
+        String words = answer.status() == 500
+                ? " ("
+                        + answer.text()
+                                .replaceFirst("(?s)^(rpc error: )*+([\\w ]{0,60}).*", "$2")
+                                .strip() + ")"
+                : "";
         return "got " + answer.status() + words;
     }
 
     private void askConsul(JsonNode policy, Map<String, String> answers) {
         HttpApi operator = cluster.consul().api();
         String id = policy.path("ID").asText();
-        String token = token("consul " + id, () -> operator.put("/v1/acl/token").json(Map.of("Description", "nonet-rehearsal", "Policies", List.of(Map.of("ID", id)))).send());
-        String rules = operator.get("/v1/acl/policy/%s", id).send().json().path("Rules").asText();
+        String token = token("consul " + id, () -> operator.put("/v1/acl/token")
+                .json(Map.of("Description", "nonet-rehearsal", "Policies", List.of(Map.of("ID", id))))
+                .send());
+        String rules = operator.get("/v1/acl/policy/{id}", id)
+                .send()
+                .json()
+                .path("Rules")
+                .asText();
         for (String name : names(rules, "")) {
             List<Map<String, String>> asked = new ArrayList<>();
-            Stream.concat(NAMED_RESOURCES.stream(), name.isEmpty() ? Stream.of("operator", "acl", "keyring", "mesh") : Stream.empty())
-                    .forEach(resource -> Stream.of("read", "write").forEach(access -> asked.add(Map.of("Resource", resource, "Segment", name, "Access", access))));
-            ApiAnswer answer = cluster.consul().withToken(token).api().post("/v1/internal/acl/authorize").json(asked).accepting(ANY_ANSWER).send();
+            Stream.concat(
+                            NAMED_RESOURCES.stream(),
+                            name.isEmpty() ? Stream.of("operator", "acl", "keyring", "mesh") : Stream.empty())
+                    .forEach(resource -> Stream.of("read", "write")
+                            .forEach(access ->
+                                    asked.add(Map.of("Resource", resource, "Segment", name, "Access", access))));
+            ApiAnswer answer = cluster.consul()
+                    .withToken(token)
+                    .api()
+                    .post("/v1/internal/acl/authorize")
+                    .json(asked)
+                    .accepting(ANY_ANSWER)
+                    .send();
             List<String> allowed = new ArrayList<>();
             if (answer.status() == 200) {
                 answer.json().forEach(one -> {
                     if (one.path("Allow").asBoolean()) {
-                        allowed.add(one.path("Resource").asText() + ":" + one.path("Access").asText());
+                        allowed.add(one.path("Resource").asText() + ":"
+                                + one.path("Access").asText());
                     }
                 });
             }
-            answers.put("Consul's ACL policy " + policy.path("Name").asText() + (name.isEmpty() ? "" : ", for " + name + ","), answer.status() == 200 ? "allowed " + allowed : outcome(answer));
+            answers.put(
+                    "Consul's ACL policy " + policy.path("Name").asText()
+                            + (name.isEmpty() ? "" : ", for " + name + ","),
+                    answer.status() == 200 ? "allowed " + allowed : outcome(answer));
         }
     }
 

@@ -13,7 +13,8 @@ public record StoredSetting(Cluster cluster, Difference change) {
     private static final String SCHEDULER = "server.default_scheduler_config.";
 
     public static Optional<StoredSetting> of(Cluster cluster, Difference change) {
-        boolean isStored = change.isRehearsed() && (change.key().startsWith(SCHEDULER) || change.key().startsWith("autopilot."));
+        boolean isStored = change.isRehearsed()
+                && (change.key().startsWith(SCHEDULER) || change.key().startsWith("autopilot."));
         return isStored ? Optional.of(new StoredSetting(cluster, change)) : Optional.empty();
     }
 
@@ -24,7 +25,8 @@ public record StoredSetting(Cluster cluster, Difference change) {
         if (!wanted.isEmpty() && isSame(found, wanted)) {
             return Optional.empty();
         }
-        String words = change.words() + " has no effect: only a new cluster reads " + (isOfScheduler() ? "default_scheduler_config" : "autopilot") + ", and this one keeps " + found + ".";
+        String words = change.words() + " has no effect: only a new cluster reads "
+                + (isOfScheduler() ? "default_scheduler_config" : "autopilot") + ", and this one keeps " + found + ".";
         if (wanted.isEmpty()) {
             return Optional.of(words);
         }
@@ -42,7 +44,9 @@ public record StoredSetting(Cluster cluster, Difference change) {
     }
 
     private String current() {
-        JsonNode stored = (change.agent() == Agent.CONSUL ? cluster.consul().api() : cluster.nomad().api())
+        JsonNode stored = (change.agent() == Agent.CONSUL
+                        ? cluster.consul().api()
+                        : cluster.nomad().api())
                 .get(isOfScheduler() ? "/v1/operator/scheduler/configuration" : "/v1/operator/autopilot/configuration")
                 .send()
                 .json();
@@ -51,7 +55,9 @@ public record StoredSetting(Cluster cluster, Difference change) {
 
     private Optional<String> find(JsonNode object) {
         return object.properties().stream()
-                .flatMap(field -> field.getKey().toLowerCase(Locale.ROOT).equals(name().replace("_", "")) ? Optional.of(field.getValue().asText()).stream() : find(field.getValue()).stream())
+                .flatMap(field -> field.getKey().toLowerCase(Locale.ROOT).equals(name().replace("_", ""))
+                        ? Optional.of(field.getValue().asText()).stream()
+                        : find(field.getValue()).stream())
                 .findFirst();
     }
 
@@ -61,11 +67,19 @@ public record StoredSetting(Cluster cluster, Difference change) {
     }
 
     private String command(String value) {
-        String option = name().replaceFirst("(\\w+_scheduler)_enabled", "preempt_$1").replace("_enabled", "").replace('_', '-');
-        return change.agent().label() + " operator " + (isOfScheduler() ? "scheduler" : "autopilot") + " set-config -" + option + "=" + value;
+        String option = name().replaceFirst("(\\w+_scheduler)_enabled", "preempt_$1")
+                .replace("_enabled", "")
+                .replace('_', '-');
+        return change.agent().label() + " operator " + (isOfScheduler() ? "scheduler" : "autopilot") + " set-config -"
+                + option + "=" + value;
     }
 
     private boolean run(String value) {
-        return value.matches("[\\w.]+") && cluster.shell(cluster.topology().nodes(change.agent().servers()).get(0)).attempt(command(value)).succeeded();
+        return value.matches("[\\w.]+")
+                && cluster.shell(cluster.topology()
+                                .nodes(change.agent().servers())
+                                .get(0))
+                        .attempt(command(value))
+                        .succeeded();
     }
 }

@@ -24,7 +24,16 @@ public final class StoredState {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String NO_ROOM = "cannot be placed";
-    private static final List<String> KINDS_OF_ENTRY = List.of("service-defaults", "proxy-defaults", "service-router", "service-splitter", "service-resolver", "ingress-gateway", "terminating-gateway", "service-intentions", "mesh");
+    private static final List<String> KINDS_OF_ENTRY = List.of(
+            "service-defaults",
+            "proxy-defaults",
+            "service-router",
+            "service-splitter",
+            "service-resolver",
+            "ingress-gateway",
+            "terminating-gateway",
+            "service-intentions",
+            "mesh");
 
     /** On the server, since the values may be large and secret. A line of the export has one field. */
     private static final String KEYS = """
@@ -68,7 +77,10 @@ public final class StoredState {
             if (is == null) {
                 found.add(thing + " is gone");
             } else if (!is.equals(was) && !was.equals(NO_ROOM)) {
-                found.add(thing + (is.startsWith("#") ? " has another value" : " " + is + "; before, it " + (was.startsWith("#") ? "could be read" : was)));
+                found.add(thing
+                        + (is.startsWith("#")
+                                ? " has another value"
+                                : " " + is + "; before, it " + (was.startsWith("#") ? "could be read" : was)));
             }
         });
         return found;
@@ -82,13 +94,20 @@ public final class StoredState {
         HttpApi nomad = cluster.nomad().api();
         each(nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), variable -> {
             String namespace = variable.path("Namespace").asText();
-            ApiAnswer answer = nomad.withQuery("namespace", namespace).get("/v1/var/" + variable.path("Path").asText()).accepting(ANY_ANSWER).send();
-            state.put("Nomad's variable " + variable.path("Path").asText() + in(namespace), answer.status() == 200 ? "#" + answer.json().path("Items").hashCode() : "cannot be read");
+            ApiAnswer answer = nomad.withQuery("namespace", namespace)
+                    .get("/v1/var/{+path}", variable.path("Path").asText())
+                    .accepting(ANY_ANSWER)
+                    .send();
+            state.put(
+                    "Nomad's variable " + variable.path("Path").asText() + in(namespace),
+                    answer.status() == 200 ? "#" + answer.json().path("Items").hashCode() : "cannot be read");
         });
         each(nomad.get("/v1/jobs").query("namespace", "*").send(), job -> {
             String id = job.path("ID").asText();
             if (!ownJobs.contains(id) && job.path("ParentID").asText().isEmpty()) {
-                state.put("The job " + id + in(job.path("Namespace").asText()), plan(nomad.withQuery("namespace", job.path("Namespace").asText()), id));
+                state.put(
+                        "The job " + id + in(job.path("Namespace").asText()),
+                        plan(nomad.withQuery("namespace", job.path("Namespace").asText()), id));
             }
         });
         state.putAll(policies.answers());
@@ -103,20 +122,32 @@ public final class StoredState {
                 .filter(line -> !line.endsWith(" nonet/ready"))
                 .forEach(line -> state.put("Consul's key " + line.substring(9), "#" + line.substring(0, 8)));
         HttpApi consul = cluster.consul().api();
-        consul.get("/v1/catalog/services").send().json().properties().forEach(service -> state.put("Consul's service " + service.getKey(), "exists"));
+        consul.get("/v1/catalog/services")
+                .send()
+                .json()
+                .properties()
+                .forEach(service -> state.put("Consul's service " + service.getKey(), "exists"));
         for (String kind : KINDS_OF_ENTRY) {
-            each(consul.get("/v1/config/" + kind).accepting(ANY_ANSWER).send(), entry -> state.put("Consul's configuration entry " + kind + " " + entry.path("Name").asText(), "exists"));
+            each(
+                    consul.get("/v1/config/" + kind).accepting(ANY_ANSWER).send(),
+                    entry -> state.put(
+                            "Consul's configuration entry " + kind + " "
+                                    + entry.path("Name").asText(),
+                            "exists"));
         }
     }
 
     /** What would become of a stopped job. Nomad's words stay out, since they may repeat a secret of the job. */
     private static String plan(HttpApi nomad, String id) {
-        ApiAnswer read = nomad.get("/v1/job/%s", id).accepting(ANY_ANSWER).send();
+        ApiAnswer read = nomad.get("/v1/job/{id}", id).accepting(ANY_ANSWER).send();
         if (read.status() != 200 || !(read.json() instanceof ObjectNode job)) {
             return "cannot be read";
         }
         ObjectNode request = JsonNodeFactory.instance.objectNode().set("Job", job.put("Stop", false));
-        ApiAnswer plan = nomad.post("/v1/job/%s/plan", id).json(request).accepting(ANY_ANSWER).send();
+        ApiAnswer plan = nomad.post("/v1/job/{id}/plan", id)
+                .json(request)
+                .accepting(ANY_ANSWER)
+                .send();
         if (plan.status() != 200) {
             return "is refused by nomad job plan";
         }

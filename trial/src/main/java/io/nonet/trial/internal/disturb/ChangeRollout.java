@@ -51,19 +51,37 @@ record ChangeRollout(Rehearsal rehearsal) implements Disturber {
         }
         cluster.systems().forEach(system -> rollOut(stage, steps, system, notRehearsed));
         for (AgentSystem system : cluster.systems()) {
-            steps.take("restart " + system.agent().title() + "'s leader, so that there is an election", () -> restart(stage, steps, system.leader(), system.agent()));
+            steps.take(
+                    "restart " + system.agent().title() + "'s leader, so that there is an election",
+                    () -> restart(stage, steps, system.leader(), system.agent()));
         }
         steps.checkAfterwards();
         rehearsal.change.agents().differences().stream()
                 .flatMap(one -> StoredSetting.of(cluster, one).stream())
-                .forEach(setting -> steps.take("check that the servers use " + setting.change().key(), setting::whyIdle));
+                .forEach(setting -> steps.take(
+                        "check that the servers use " + setting.change().key(), setting::whyIdle));
 
         TrialJob first = stage.jobs.all.get(0);
         stage.jobs.all.forEach(job -> stage.notes.saw(job, new Sighting.FailsAnyway(rehearsal.failedBefore)));
-        stage.notes.saw(first, new Sighting.ChangeMade(rehearsal.change.differences(true), notRehearsed, UpgradeRules.warnings(rehearsal.today, rehearsal.next), steps.taken));
+        stage.notes.saw(
+                first,
+                new Sighting.ChangeMade(
+                        rehearsal.change.differences(true),
+                        notRehearsed,
+                        UpgradeRules.warnings(rehearsal.today, rehearsal.next),
+                        steps.taken));
         steps.failure().ifPresent(failure -> {
-            boolean isExplained = failure.problem().contains("drain_on_shutdown") || rehearsal.change.differences(true).stream().anyMatch(failure.problem()::contains);
-            stage.notes.waitedInVain(first, isExplained ? failure : new Sighting.StepFailed(failure.number(), failure.step(), failure.problem() + "\n" + Suspects.of(failure.problem(), rehearsal.change.agents())));
+            boolean isExplained = failure.problem().contains("drain_on_shutdown")
+                    || rehearsal.change.differences(true).stream().anyMatch(failure.problem()::contains);
+            stage.notes.waitedInVain(
+                    first,
+                    isExplained
+                            ? failure
+                            : new Sighting.StepFailed(
+                                    failure.number(),
+                                    failure.step(),
+                                    failure.problem() + "\n"
+                                            + Suspects.of(failure.problem(), rehearsal.change.agents())));
             stage.notes.givesUp();
         });
     }
@@ -72,43 +90,66 @@ record ChangeRollout(Rehearsal rehearsal) implements Disturber {
         Machine machine = cluster.machine(cluster.topology().nomadServers().get(0));
         rehearsal.next.agents().stream()
                 .filter(rehearsal.change.agents()::changesVersion)
-                .forEach(agent -> machine.install(agent, rehearsal.next.versions().of(agent)));
+                .forEach(agent ->
+                        machine.install(agent, rehearsal.next.versions().of(agent)));
         return rehearsal.change.refusal(machine);
     }
 
     private void rollOut(Stage stage, ChangeSteps steps, AgentSystem system, List<String> notRehearsed) {
         Agent agent = system.agent();
         List<NodeSpec> left = new ArrayList<>(system.agents());
-        left.removeIf(node -> !rehearsal.change.agents().changesVersion(agent) && AgentSettings.files(rehearsal.today, node, agent).equals(AgentSettings.files(rehearsal.next, rehearsal.next.node(node.name()), agent)));
+        left.removeIf(node -> !rehearsal.change.agents().changesVersion(agent)
+                && AgentSettings.files(rehearsal.today, node, agent)
+                        .equals(AgentSettings.files(rehearsal.next, rehearsal.next.node(node.name()), agent)));
         long clients = left.stream().filter(node -> node.is(Role.NOMAD_CLIENT)).count();
         while (!left.isEmpty() && steps.failure().isEmpty()) {
             NodeSpec node = system.inRollingOrder(left).get(0);
             left.remove(node);
-            String what = rehearsal.change.agents().changesVersion(agent) ? "upgrade " + agent.title() + " on " + node.name() + " to " + rehearsal.next.versions().of(agent) : "restart " + agent.title() + " on " + node.name() + " with the next files";
+            String what = rehearsal.change.agents().changesVersion(agent)
+                    ? "upgrade " + agent.title() + " on " + node.name() + " to "
+                            + rehearsal.next.versions().of(agent)
+                    : "restart " + agent.title() + " on " + node.name() + " with the next files";
             steps.take(what, () -> {
                 rehearsal.changed.add(new Rehearsal.Changed(node, agent));
                 stage.cluster.prepareRestart(node, agent, rehearsal.today, rehearsal.next);
                 return restart(stage, steps, node, agent);
             });
-            List<NodeSpec> old = left.stream().filter(other -> other.is(Role.NOMAD_CLIENT)).toList();
+            List<NodeSpec> old =
+                    left.stream().filter(other -> other.is(Role.NOMAD_CLIENT)).toList();
             if (agent == Agent.NOMAD && node.is(Role.NOMAD_CLIENT) && !old.isEmpty() && old.size() == clients / 2) {
-                Stream.of(old.get(0), node).forEach(client -> rehearsal.work.driverOf(client).ifPresentOrElse(
-                        driver -> steps.take("run a new task on " + client.name() + ", which " + (client.equals(node) ? "has" : "lacks") + " the change", () -> rehearsal.work.placeOn(client, driver)),
-                        () -> notRehearsed.add("a new task on " + client.name() + " half-way, since it has neither exec nor raw_exec")));
+                Stream.of(old.get(0), node).forEach(client -> rehearsal
+                        .work
+                        .driverOf(client)
+                        .ifPresentOrElse(
+                                driver -> steps.take(
+                                        "run a new task on " + client.name() + ", which "
+                                                + (client.equals(node) ? "has" : "lacks") + " the change",
+                                        () -> rehearsal.work.placeOn(client, driver)),
+                                () -> notRehearsed.add("a new task on " + client.name()
+                                        + " half-way, since it has neither exec nor raw_exec")));
             }
         }
     }
 
     private Optional<String> restart(Stage stage, ChangeSteps steps, NodeSpec node, Agent agent) {
-        return steps.restart(node, agent).or(() -> steps.ineligible().stream().map(NodeStub::name).findFirst().map(client -> whyIneligible(stage, client)));
+        return steps.restart(node, agent).or(() -> steps.ineligible().stream()
+                .map(NodeStub::name)
+                .findFirst()
+                .map(client -> whyIneligible(stage, client)));
     }
 
     private String whyIneligible(Stage stage, String client) {
-        String words = client + " stays ineligible after its restart, and gets no more tasks. Going on would leave no client.";
+        String words =
+                client + " stays ineligible after its restart, and gets no more tasks. Going on would leave no client.";
         NodeSpec node = stage.cluster.topology().node(client);
         if (AgentSettings.of(rehearsal.today, node, Agent.NOMAD).has("client.drain_on_shutdown")) {
-            return words + " Its files of today have drain_on_shutdown, so any restart would do this, whatever it changes. Make each client eligible before you restart the next.";
+            return words
+                    + " Its files of today have drain_on_shutdown, so any restart would do this, whatever it changes. Make each client eligible before you restart the next.";
         }
-        return words + (AgentSettings.of(rehearsal.next, rehearsal.next.node(client), Agent.NOMAD).has("client.drain_on_shutdown") ? " The next files have drain_on_shutdown." : "");
+        return words
+                + (AgentSettings.of(rehearsal.next, rehearsal.next.node(client), Agent.NOMAD)
+                                .has("client.drain_on_shutdown")
+                        ? " The next files have drain_on_shutdown."
+                        : "");
     }
 }

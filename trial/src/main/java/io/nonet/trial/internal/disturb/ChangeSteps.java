@@ -36,7 +36,12 @@ final class ChangeSteps {
     void take(String what, Supplier<Optional<String>> step) {
         if (failure.isEmpty()) {
             taken.add(what);
-            failure = stage.story.step(what, step).map(problem -> new Sighting.StepFailed(taken.size(), what, stage.cluster.timeline().redaction().apply(problem)));
+            failure = stage.story
+                    .step(what, step)
+                    .map(problem -> new Sighting.StepFailed(
+                            taken.size(),
+                            what,
+                            stage.cluster.timeline().redaction().apply(problem)));
         }
     }
 
@@ -59,32 +64,51 @@ final class ChangeSteps {
 
     /** A driver that the change turns off is missed by no one but the jobs. */
     Optional<String> awaitCluster() {
-        return stage.waits.until("the cluster is ready", stage.cluster.readiness().withSlack(Waits.RECOVERY), () -> stage.cluster.readiness().despiteDrains().problems().stream()
-                .filter(problem -> !isOfRemovedDriver(problem))
-                .findFirst());
+        return stage.waits.until(
+                "the cluster is ready",
+                stage.cluster.readiness().withSlack(Waits.RECOVERY),
+                () -> stage.cluster.readiness().despiteDrains().problems().stream()
+                        .filter(problem -> !isOfRemovedDriver(problem))
+                        .findFirst());
     }
 
     private boolean isOfRemovedDriver(String problem) {
         return rehearsal.today.nomadClients().stream().anyMatch(client -> rehearsal.today.drivers(client).stream()
-                .anyMatch(driver -> !rehearsal.next.drivers(rehearsal.next.node(client.name())).contains(driver) && problem.startsWith(client.name() + ": driver " + driver.label() + " ")));
+                .anyMatch(driver -> !rehearsal
+                                .next
+                                .drivers(rehearsal.next.node(client.name()))
+                                .contains(driver)
+                        && problem.startsWith(client.name() + ": driver " + driver.label() + " ")));
     }
 
     List<NodeStub> ineligible() {
-        return stage.cluster.nomad().nodes().current().stream().filter(node -> !node.isDown() && !node.isEligible()).toList();
+        return stage.cluster.nomad().nodes().current().stream()
+                .filter(node -> !node.isDown() && !node.isEligible())
+                .toList();
     }
 
     /** The steps that show what running tasks hide. */
     void checkAfterwards() {
-        boolean hasBatchJobs = rehearsal.work.all().stream().anyMatch(job -> job.model().isBatch());
-        take("start every group anew" + (hasBatchJobs ? ", and run the batch jobs" : ""), () -> rehearsal.work.startAnew(stage));
-        take("compare " + Phrases.count(rehearsal.state.size(), "stored item") + " with those from before", this::compareState);
+        boolean hasBatchJobs =
+                rehearsal.work.all().stream().anyMatch(job -> job.model().isBatch());
+        take(
+                "start every group anew" + (hasBatchJobs ? ", and run the batch jobs" : ""),
+                () -> rehearsal.work.startAnew(stage));
+        take(
+                "compare " + Phrases.count(rehearsal.state.size(), "stored item") + " with those from before",
+                this::compareState);
     }
 
     private Optional<String> compareState() {
         return stage.waits.until("the state is as it was", TO_SETTLE, () -> {
             try {
                 List<String> found = rehearsal.state.differences();
-                return found.stream().findFirst().map(first -> first + (found.size() == 1 ? "." : ". " + (found.size() - 1) + " more differ" + others(found) + "."));
+                return found.stream()
+                        .findFirst()
+                        .map(first -> first
+                                + (found.size() == 1
+                                        ? "."
+                                        : ". " + (found.size() - 1) + " more differ" + others(found) + "."));
             } catch (ClientException e) {
                 return Optional.of("The state cannot be read: " + e.getMessage());
             }
@@ -93,7 +117,16 @@ final class ChangeSteps {
 
     /** Without the further requests of the first one's policy. */
     private static String others(List<String> found) {
-        List<String> things = found.stream().map(one -> one.replaceFirst("(: GET|, for | is gone| has another| cannot | is refused| allowed ).*", "")).distinct().skip(1).toList();
-        return Stream.of(things).filter(some -> !some.isEmpty()).map(some -> ", among them " + Phrases.some(some)).findFirst().orElse("");
+        List<String> things = found.stream()
+                .map(one ->
+                        one.replaceFirst("(: GET|, for | is gone| has another| cannot | is refused| allowed ).*", ""))
+                .distinct()
+                .skip(1)
+                .toList();
+        return Stream.of(things)
+                .filter(some -> !some.isEmpty())
+                .map(some -> ", among them " + Phrases.some(some))
+                .findFirst()
+                .orElse("");
     }
 }

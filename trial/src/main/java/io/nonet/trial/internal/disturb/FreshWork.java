@@ -51,8 +51,10 @@ record FreshWork(Cluster cluster, Topology next, List<AdaptedJob> all) {
             } catch (JobFileException e) {
                 return Optional.of("Nomad refuses job " + job.id() + ": " + Story.reason(e));
             }
-            Outlook outlook = new Outlook(job, update::runs, Collections.max(List.of(update.limitOfOne(), job.startLimit)));
-            Optional<String> problem = update.awaitEnd(update.limitOfOne().plus(job.startLimit), () -> update.whyNeverHealthy(outlook));
+            Outlook outlook =
+                    new Outlook(job, update::runs, Collections.max(List.of(update.limitOfOne(), job.startLimit)));
+            Optional<String> problem =
+                    update.awaitEnd(update.limitOfOne().plus(job.startLimit), () -> update.whyNeverHealthy(outlook));
             if (problem.isPresent()) {
                 return Optional.of("Job " + job.id() + " cannot start again. " + problem.get() + outlook.lastAnswers());
             }
@@ -63,15 +65,28 @@ record FreshWork(Cluster cluster, Topology next, List<AdaptedJob> all) {
     /** Whether a task of Nonet's can run on a client without an image, before the change and after it. */
     Optional<Driver> driverOf(NodeSpec client) {
         return Stream.of(Driver.RAW_EXEC, Driver.EXEC)
-                .filter(driver -> cluster.topology().drivers(client).contains(driver) && next.drivers(next.node(client.name())).contains(driver))
+                .filter(driver -> cluster.topology().drivers(client).contains(driver)
+                        && next.drivers(next.node(client.name())).contains(driver))
                 .findFirst();
     }
 
     Optional<String> placeOn(NodeSpec client, Driver driver) {
         NodeSpec later = next.node(client.name());
-        String pool = client.client().pool().or(later.client()::pool).map(any -> "node_pool = \"all\"").orElse("");
-        JobFile file = new JobFile("nonet-probe.nomad", PROBE.formatted(cluster.topology().datacenter(client), next.datacenter(later), pool, client.name(), driver.label()));
-        return run(List.of(AdaptedJob.of(file, one -> one.parse(cluster)))).map(words -> "A new task does not run on " + client.name() + ". " + words);
+        String pool = client.client()
+                .pool()
+                .or(later.client()::pool)
+                .map(any -> "node_pool = \"all\"")
+                .orElse("");
+        JobFile file = new JobFile(
+                "nonet-probe.nomad",
+                PROBE.formatted(
+                        cluster.topology().datacenter(client),
+                        next.datacenter(later),
+                        pool,
+                        client.name(),
+                        driver.label()));
+        return run(List.of(AdaptedJob.of(file, one -> one.parse(cluster))))
+                .map(words -> "A new task does not run on " + client.name() + ". " + words);
     }
 
     private Optional<String> run(List<AdaptedJob> batch) {

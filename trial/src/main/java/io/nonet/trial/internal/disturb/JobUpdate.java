@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.jobs.Outlook;
-import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import java.time.Duration;
 import java.util.List;
@@ -135,12 +135,11 @@ final class JobUpdate {
     /** Words once an instance of this version has failed, or will not get healthy. */
     Optional<String> whyNeverHealthy(Outlook outlook) {
         List<AllocationHealth> health = job.running.health();
-        return outlook.whyHopeless(health)
-                .or(() -> health.stream()
-                        .map(AllocationHealth::allocation)
-                        .filter(one -> runs(one) && one.desiredStatus().equals("run") && one.isEnded())
-                        .map(one -> Phrases.name(one) + " has failed")
-                        .findFirst());
+        return outlook.whyHopeless(health).or(() -> health.stream()
+                .map(AllocationHealth::allocation)
+                .filter(one -> runs(one) && one.desiredStatus().equals("run") && one.isEnded())
+                .map(one -> Phrases.name(one) + " has failed")
+                .findFirst());
     }
 
     /** Words if all instances are at rest, and Nomad cannot place the next one. */

@@ -1,7 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Snapshots;
 import io.nonet.junit.Story;
@@ -14,6 +12,8 @@ import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.change.StoredState;
 import io.nonet.trial.internal.git.TemporaryFolder;
 import io.nonet.trial.internal.round.Impact;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,8 +77,11 @@ public final class Rehearsal implements AutoCloseable {
         this.next = change.agents().applyTo(today);
         this.story = new Story(cluster.timeline());
         this.work = new FreshWork(cluster, next, jobs);
-        this.state = new StoredState(cluster, jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
-        change.snapshot().ifPresent(folder -> story.step("restore the snapshot", () -> Operator.on(cluster).restoreSnapshot(Snapshots.ForeignJobs.STOPPED, folder)));
+        this.state = new StoredState(
+                cluster, jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
+        change.snapshot()
+                .ifPresent(folder -> story.step("restore the snapshot", () -> Operator.on(cluster)
+                        .restoreSnapshot(Snapshots.ForeignJobs.STOPPED, folder)));
     }
 
     /** Call it before the jobs start. */

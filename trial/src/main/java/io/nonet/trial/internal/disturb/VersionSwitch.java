@@ -3,7 +3,6 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobChanges;
-import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -71,7 +70,8 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
                 stage.notes.begins(job, new Phase("while the canaries ran", begin));
                 begin(stage, job, "after their promotion");
             }
-            return update.whyNeverHealthy(outlook).map(words -> "The " + which + " version does not get healthy: " + words);
+            return update.whyNeverHealthy(outlook)
+                    .map(words -> "The " + which + " version does not get healthy: " + words);
         });
         update.deployment().ifPresent(canaries::count);
         if (stage.notes.phases(job).isEmpty()) {

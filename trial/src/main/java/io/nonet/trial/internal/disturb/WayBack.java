@@ -4,7 +4,6 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Snapshots;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.operator.Operator;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Impact;
@@ -15,15 +14,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Takes a change back: by today's files, or by today's versions with the snapshot from before, since no agent can be downgraded with its data. */
 record WayBack(Rehearsal rehearsal) implements Disturber {
-    private static final String OF_SNAPSHOT = "all that Consul and Nomad have stored since the snapshot, and the folders of all allocations; every task starts again";
+    private static final String OF_SNAPSHOT =
+            "all that Consul and Nomad have stored since the snapshot, and the folders of all allocations; every task starts again";
 
     @Override
     public Impact impact() {
-        return rehearsal.isUpgrade() ? Impact.of(Kind.OUTAGE, Trait.ENDS_TASKS, Trait.CUTS_ALL_POWER) : ChangeRollout.IMPACT;
+        return rehearsal.isUpgrade()
+                ? Impact.of(Kind.OUTAGE, Trait.ENDS_TASKS, Trait.CUTS_ALL_POWER)
+                : ChangeRollout.IMPACT;
     }
 
     @Override
@@ -39,7 +40,10 @@ record WayBack(Rehearsal rehearsal) implements Disturber {
         steps.checkAfterwards();
         TrialJob first = stage.jobs.all.get(0);
         stage.jobs.all.forEach(job -> stage.notes.saw(job, new Sighting.FailsAnyway(rehearsal.failedBefore)));
-        stage.notes.saw(first, new Sighting.WentBack(Optional.of(OF_SNAPSHOT).filter(any -> rehearsal.isUpgrade()), steps.taken, steps.failure()));
+        stage.notes.saw(
+                first,
+                new Sighting.WentBack(
+                        Optional.of(OF_SNAPSHOT).filter(any -> rehearsal.isUpgrade()), steps.taken, steps.failure()));
         if (steps.failure().isPresent()) {
             stage.notes.givesUp();
         }
@@ -60,7 +64,8 @@ record WayBack(Rehearsal rehearsal) implements Disturber {
 
     /** It is a step of the runbook, and not hidden help. An agent that does not come back may leave nobody to ask. */
     private void makeEligible(Stage stage, ChangeSteps steps) {
-        if (steps.failure().isPresent() || !stage.cluster.readiness().despiteDrains().problems().isEmpty()) {
+        if (steps.failure().isPresent()
+                || !stage.cluster.readiness().despiteDrains().problems().isEmpty()) {
             return;
         }
         for (NodeStub client : steps.ineligible()) {
@@ -74,16 +79,21 @@ record WayBack(Rehearsal rehearsal) implements Disturber {
     private void bySnapshot(Stage stage, ChangeSteps steps) {
         Cluster cluster = stage.cluster;
         Operator operator = Operator.on(cluster).forced();
-        steps.take("start all agents with today's versions and without their data", () -> unlessStuck(() -> {
-            rehearsal.changed.forEach(one -> cluster.prepareRestart(one.node(), one.agent(), rehearsal.next, rehearsal.today));
-            cluster.topology().nodes().forEach(stage.victims::disturbs);
-            operator.wipeNodes("all");
-            stage.faults.restartRelay();
-        }));
-        steps.take("restore the snapshot from before the change", () -> unlessStuck(() -> {
-            cluster.topology().nodes().forEach(stage.victims::disturbs);
-            operator.restoreSnapshot(Snapshots.ForeignJobs.STARTED, rehearsal.backup());
-        }));
+        steps.take(
+                "start all agents with today's versions and without their data",
+                () -> unlessStuck(() -> {
+                    rehearsal.changed.forEach(
+                            one -> cluster.prepareRestart(one.node(), one.agent(), rehearsal.next, rehearsal.today));
+                    cluster.topology().nodes().forEach(stage.victims::disturbs);
+                    operator.wipeNodes("all");
+                    stage.faults.restartRelay();
+                }));
+        steps.take(
+                "restore the snapshot from before the change",
+                () -> unlessStuck(() -> {
+                    cluster.topology().nodes().forEach(stage.victims::disturbs);
+                    operator.restoreSnapshot(Snapshots.ForeignJobs.STARTED, rehearsal.backup());
+                }));
     }
 
     private static Optional<String> unlessStuck(Runnable operation) {

@@ -13,9 +13,12 @@ record WithoutChange(Rehearsal rehearsal) implements Disturber {
     @Override
     public void run(Stage stage) {
         stage.notes.tookEffect("each group was started anew");
-        stage.story.step("start each group anew without the change", () -> rehearsal.work.startAnew(stage)).ifPresent(problem -> {
-            throw new InconclusiveException("This fails without the change, so the change was not rehearsed. " + problem);
-        });
+        stage.story
+                .step("start each group anew without the change", () -> rehearsal.work.startAnew(stage))
+                .ifPresent(problem -> {
+                    throw new InconclusiveException(
+                            "This fails without the change, so the change was not rehearsed. " + problem);
+                });
         stage.story.step("read what the cluster has stored", rehearsal.state::keepWhatLasts);
     }
 }

@@ -73,7 +73,8 @@ public sealed interface Sighting {
     record DrainedItself(String client, boolean staysIneligible) implements Sighting {}
 
     /** A rehearsal has rolled a change out, or has begun to. Each list has words. */
-    record ChangeMade(List<String> rehearsed, List<String> notRehearsed, List<String> warnings, List<String> steps) implements Sighting {}
+    record ChangeMade(List<String> rehearsed, List<String> notRehearsed, List<String> warnings, List<String> steps)
+            implements Sighting {}
 
     /** One of its steps has failed. They count from 1. */
     record StepFailed(int number, String step, String problem) implements Sighting {}

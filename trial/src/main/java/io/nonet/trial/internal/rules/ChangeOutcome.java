@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.rules;
 
-import java.util.stream.Stream;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Sighting;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Tells what a rehearsal has done and found. What the jobs do wrong without the change does not count against it. */
 final class ChangeOutcome implements Rule<JobFacts> {
@@ -16,17 +16,25 @@ final class ChangeOutcome implements Rule<JobFacts> {
             if (sighting instanceof Sighting.FailsAnyway seen) {
                 report.disregard(seen.findings());
                 if (!seen.findings().isEmpty()) {
-                    report.add(FindingType.FAILS_ANYWAY, "Not counted, since job " + job.record.id() + " has it without the change: " + String.join(", ", seen.findings()) + ".");
+                    report.add(
+                            FindingType.FAILS_ANYWAY,
+                            "Not counted, since job " + job.record.id() + " has it without the change: "
+                                    + String.join(", ", seen.findings()) + ".");
                 }
             } else if (sighting instanceof Sighting.Restored) {
-                report.disregard(Stream.of(FindingType.values()).filter(type -> type.gravity() == FindingType.Gravity.LOSS).map(FindingType::id).toList());
+                report.disregard(Stream.of(FindingType.values())
+                        .filter(type -> type.gravity() == FindingType.Gravity.LOSS)
+                        .map(FindingType::id)
+                        .toList());
             } else if (sighting instanceof Sighting.StepFailed seen) {
                 report.add(FindingType.UNSAFE_CHANGE, words(seen));
             } else if (sighting instanceof Sighting.ChangeMade seen) {
                 report.add(FindingType.CHANGE, "Rehearsed: " + String.join(", ", seen.rehearsed()) + ".");
                 seen.warnings().forEach(warning -> report.add(FindingType.CHANGE, warning));
                 if (!seen.notRehearsed().isEmpty()) {
-                    report.add(FindingType.NOT_REHEARSED, "Not rehearsed: " + String.join(", ", seen.notRehearsed()) + ".");
+                    report.add(
+                            FindingType.NOT_REHEARSED,
+                            "Not rehearsed: " + String.join(", ", seen.notRehearsed()) + ".");
                 }
                 report.add(FindingType.RUNBOOK, numbered(seen.steps()));
             } else if (sighting instanceof Sighting.WentBack seen) {
@@ -42,6 +50,8 @@ final class ChangeOutcome implements Rule<JobFacts> {
     }
 
     private static String numbered(List<String> steps) {
-        return IntStream.range(0, steps.size()).mapToObj(i -> (i + 1) + ". " + steps.get(i)).collect(Collectors.joining("\n"));
+        return IntStream.range(0, steps.size())
+                .mapToObj(i -> (i + 1) + ". " + steps.get(i))
+                .collect(Collectors.joining("\n"));
     }
 }

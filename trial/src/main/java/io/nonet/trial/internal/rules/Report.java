@@ -213,7 +213,9 @@ public final class Report {
     }
 
     private Stream<Entry<Finding>> standing() {
-        return findings.stream().filter(entry -> !disregarded.contains(entry.value().id())).filter(entry -> !entry.isOf(superseded) && !excused.contains(entry.value()));
+        return findings.stream()
+                .filter(entry -> !disregarded.contains(entry.value().id()))
+                .filter(entry -> !entry.isOf(superseded) && !excused.contains(entry.value()));
     }
 
     private Stream<Entry<Advice>> standingAdvice() {

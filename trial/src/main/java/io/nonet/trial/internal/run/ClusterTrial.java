@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
@@ -14,6 +13,7 @@ import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Group;
@@ -170,7 +170,9 @@ final class ClusterTrial {
         List<AdaptedJob> running = parsed.running(request.onlyStarts());
         if (request.change().isPresent()) {
             // A rehearsal runs batch jobs itself, and needs one that gets requests.
-            return running.get(0).model().isBatch() ? List.of(AdaptedJob.of(SoundJob.anyFor(cluster.topology()), file -> file.parse(cluster))) : running;
+            return running.get(0).model().isBatch()
+                    ? List.of(AdaptedJob.of(SoundJob.anyFor(cluster.topology()), file -> file.parse(cluster)))
+                    : running;
         }
         List<AdaptedJob> batch =
                 parsed.jobs().stream().filter(job -> !running.contains(job)).toList();

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
@@ -11,6 +10,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.disturb.ShortTimers;
 import io.nonet.trial.internal.disturb.VersionSwitch;
@@ -118,9 +118,12 @@ final class Rounds {
         Consumer<Ending> inVain = ending -> log.addInVain(jobs, Disturbance.CHANGE, ending);
         Selection.OF_CHANGE.forEach(agenda::take);
         place.begins(change);
-        Optional<Played> before = prepare(change, rehearsal.withoutChange(), inVain).flatMap(round -> play(round, inVain));
+        Optional<Played> before =
+                prepare(change, rehearsal.withoutChange(), inVain).flatMap(round -> play(round, inVain));
         if (before.filter(own -> !Recovery.areServing(own.record())).isPresent()) {
-            inVain.accept(new Ending(Verdict.INCONCLUSIVE, "The jobs do not come back when they are started anew, even without the change."));
+            inVain.accept(new Ending(
+                    Verdict.INCONCLUSIVE,
+                    "The jobs do not come back when they are started anew, even without the change."));
         } else if (before.isPresent()) {
             List<String> known = before.get().verdicts().stream()
                     .flatMap(one -> one.findings().stream())
@@ -129,15 +132,23 @@ final class Rounds {
                     .distinct()
                     .toList();
             areBack = true;
-            prepare(change, rehearsal.rollout(known), inVain).flatMap(round -> play(round, inVain)).ifPresent(own -> add(change, own));
+            prepare(change, rehearsal.rollout(known), inVain)
+                    .flatMap(round -> play(round, inVain))
+                    .ifPresent(own -> add(change, own));
         }
         List<Disturbance> back = List.of(Disturbance.WAY_BACK);
-        rehearsal.wayBack().ifPresentOrElse(
-                disturber -> {
-                    place.begins(back);
-                    play(round(back, disturber), ending -> log.addInVain(jobs, Disturbance.WAY_BACK, ending)).ifPresent(own -> add(back, own));
-                },
-                () -> log.skip(jobs, new TrialPlan.Skip(Disturbance.WAY_BACK, false, "no agent got the change", Optional.empty())));
+        rehearsal
+                .wayBack()
+                .ifPresentOrElse(
+                        disturber -> {
+                            place.begins(back);
+                            play(round(back, disturber), ending -> log.addInVain(jobs, Disturbance.WAY_BACK, ending))
+                                    .ifPresent(own -> add(back, own));
+                        },
+                        () -> log.skip(
+                                jobs,
+                                new TrialPlan.Skip(
+                                        Disturbance.WAY_BACK, false, "no agent got the change", Optional.empty())));
     }
 
     private Optional<Round> prepareRollback(Optional<Played> release, Consumer<Ending> inVain) {

@@ -92,7 +92,8 @@ public record Selection(
     public static Selection of(Collection<Disturbance> chosen) {
         boolean isAll = chosen.containsAll(Disturbance.chosen("all"))
                 || Set.copyOf(chosen).equals(Set.copyOf(USUAL.all));
-        List<Disturbance> possible = chosen.stream().filter(one -> !OF_CHANGE.contains(one)).toList();
+        List<Disturbance> possible =
+                chosen.stream().filter(one -> !OF_CHANGE.contains(one)).toList();
         return new Selection(possible, isAll ? Set.of() : Set.copyOf(possible));
     }
 

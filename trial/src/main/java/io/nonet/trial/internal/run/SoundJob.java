@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -9,6 +8,7 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.topology.Driver;
@@ -77,7 +77,8 @@ public record SoundJob(
         Driver driver = Stream.of(Driver.RAW_EXEC, Driver.EXEC)
                 .filter(one -> !topology.nomadClients(one).isEmpty())
                 .findFirst()
-                .orElseThrow(() -> new JobFileException("Expected a job file: Nonet's own job needs a client with the driver exec or raw_exec."));
+                .orElseThrow(() -> new JobFileException(
+                        "Expected a job file: Nonet's own job needs a client with the driver exec or raw_exec."));
         return new SoundJob(driver, false, false, !topology.hasConsul()).file(topology);
     }
 

@@ -1,18 +1,18 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
@@ -92,7 +92,24 @@ public record TrialRequest(
     /** The same jobs and requests, with a change of the agents in place of the disturbances. */
     public TrialRequest rehearsing(PlannedChange planned) {
         Selection rounds = new Selection(Selection.OF_CHANGE, Set.of(Disturbance.CHANGE));
-        return new TrialRequest(files, List.of(), foundInFolder, rounds, requests, records, service, check, through, limits, hasRequestTimeout, secrets, seed, false, looksAtFiles, writes, Optional.of(planned));
+        return new TrialRequest(
+                files,
+                List.of(),
+                foundInFolder,
+                rounds,
+                requests,
+                records,
+                service,
+                check,
+                through,
+                limits,
+                hasRequestTimeout,
+                secrets,
+                seed,
+                false,
+                looksAtFiles,
+                writes,
+                Optional.of(planned));
     }
 
     /** The same with the disturbances that its jobs call for in this cluster. */
