@@ -30,8 +30,7 @@ import java.util.stream.Stream;
  */
 public record AgentChange(Topology from, Topology to) {
     /** Nonet's certificates, resolver and tokens are made for today's values of these. */
-    private static final Predicate<AgentSetting> STAYS =
-            setting -> setting.key().matches("(alt_)?domain");
+    private static final String STAYS = "(alt_)?domain";
 
     /**
      * One setting, or the version of an agent.
@@ -194,7 +193,8 @@ public record AgentChange(Topology from, Topology to) {
     }
 
     private boolean stays(AgentSetting setting) {
-        return STAYS.test(setting) || (from.acl() != to.acl() && setting.key().matches("acl.default_policy"));
+        return setting.key().matches(STAYS)
+                || (from.acl() != to.acl() && setting.key().matches("acl.default_policy"));
     }
 
     /** The nodes of a running cluster with the next settings and versions. They keep what a trial has added for its jobs. */

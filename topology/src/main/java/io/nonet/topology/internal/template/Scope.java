@@ -17,7 +17,7 @@ final class Scope {
     /** Where a tool finds its values. */
     @FunctionalInterface
     interface Source {
-        /** @param name may have dots, such as {@code var.region} */
+        /** The value of a name, which may have dots, such as {@code var.region}. */
         Optional<JsonNode> find(String name, Scope scope);
 
         /** The text of a template that another one includes. */

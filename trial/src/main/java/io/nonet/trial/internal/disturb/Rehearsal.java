@@ -93,7 +93,7 @@ public final class Rehearsal implements AutoCloseable {
         return new WithoutChange(this);
     }
 
-    /** @param findings the ids of those that the round without the change has led to */
+    /** The round of the change, given the ids of the findings that the round without it has led to. */
     public Disturber rollout(List<String> findings) {
         failedBefore = List.copyOf(findings);
         return new ChangeRollout(this);
