@@ -112,6 +112,19 @@ class RehearsalIT {
     }
 
     @Test
+    void aPortThatTheNextConsulRefusesIsNamed() throws Exception {
+        String consul = "ports { grpc = 8502 }\ntls { defaults { cert_file = \"/etc/consul.d/agent.pem\" } }\n";
+        Files.writeString(folder.resolve("today/consul-server.hcl"), consul + "server = true\nbootstrap_expect = 1");
+        String[] upgrade = {"--consul", "1.13.9", "--to", "consul=1.14.3", "--dry-run"};
+        assertThat(rehearse(ExitCode.FAILED, upgrade)).contains("consul-server.hcl:1", "ports.grpc_tls");
+
+        Files.writeString(
+                folder.resolve("today/consul-server.hcl"),
+                consul.replace("grpc", "https") + "server = true\nbootstrap_expect = 1");
+        rehearse(ExitCode.OK, upgrade);
+    }
+
+    @Test
     void aHarmlessSettingIsSafeAlsoWithBatchWork() throws Exception {
         Files.writeString(folder.resolve("sum.nomad"), BATCH);
         write("next", SERVER, CLIENT + "client { gc_interval = \"5m\" }\nbind_addr = \"192.0.2.9\"");

@@ -29,9 +29,9 @@ class ArchitectureTest {
             .resideInAPackage("org.bouncycastle..");
 
     @ArchTest
-    static final ArchRule onlyFileUsesYaml = noClasses()
+    static final ArchRule onlyFilesAndTemplatesUseYaml = noClasses()
             .that()
-            .resideOutsideOfPackage("..file..")
+            .resideOutsideOfPackages("..file..", "..template..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.snakeyaml..");

@@ -137,6 +137,42 @@ public final class KeyCheck {
         return Optional.empty();
     }
 
+    /** What Consul says against the user's ports, which no node gets. Whether one has TLS matters, so a certificate gets a name of Nonet's. */
+    public Optional<String> refusedPorts() {
+        AgentProfiles like = topology.like().orElseThrow();
+        return like.profiles().stream()
+                .filter(profile -> profile.agent() == agent && agent == Agent.CONSUL)
+                .map(profile -> AgentSettings.innermost(like.withheld().stated(profile)))
+                .flatMap(stated -> refusedPorts(stated).stream())
+                .findFirst();
+    }
+
+    private Optional<String> refusedPorts(List<AgentSetting> stated) {
+        Map<String, AgentSetting> ports = new TreeMap<>();
+        Map<String, AgentSetting> all = new TreeMap<>();
+        for (AgentSetting setting : stated) {
+            if (setting.key().matches("ports\\.\\w+")) {
+                ports.put(setting.key(), setting);
+            } else if (setting.key().matches("(tls\\.\\w+\\.)?cert_file")
+                    && !setting.text().isEmpty()) {
+                all.put(setting.key(), setting.with(Form.TEXT, List.of("/tmp/certificate.pem")));
+            }
+        }
+        if (ports.isEmpty()
+                || !ports.values().stream().allMatch(port -> port.text().matches("-?\\d{1,9}"))) {
+            return Optional.empty();
+        }
+        all.putAll(ports);
+        return program.refusal(
+                        Map.of("0.hcl", least(), "ports.hcl", ConfigurationWriter.write(List.copyOf(all.values()))))
+                .map(words -> LikeSummary.printable(ports.values().stream()
+                                .filter(port -> words.contains(port.key()))
+                                .map(port -> port.place() + ": ")
+                                .findFirst()
+                                .orElse("")
+                        + words.strip().replaceAll("\\s+", " ")));
+    }
+
     private String placeIn(String refusal, NodeSpec node) {
         List<String> files = topology.like().orElseThrow().files(agent, node).stream()
                 .map(CleanFile::name)

@@ -1,4 +1,4 @@
-package io.nonet.cluster.internal;
+package io.nonet.cluster.internal.validation;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
@@ -69,6 +69,7 @@ public final class AgentValidation {
                 .collect(Collectors.joining(", "));
         return (keys.isEmpty()
                         ? check.refusedValues(topology.nodes(agent))
+                                .or(() -> counts.test("ports") ? check.refusedPorts() : Optional.empty())
                         : Optional.of("it does not know these keys: " + keys))
                 .map(words -> agent.title() + " " + version + " would not start with "
                         + topology.like().orElseThrow().folder() + ": " + words);
