@@ -68,21 +68,16 @@ import picocli.CommandLine.Spec;
         name = "nonet",
         description = {
             "Launches a nine-node Consul and Nomad cluster, breaks it on purpose and reports what happened.",
-            "",
-            "  Test in CI:                ./nonet scenario run partition, or JUnit (docs/library.md)",
-            "  Reproduce an incident:     ./nonet up, then inject faults (docs/incidents.md)",
-            "  Validate on DigitalOcean:  ./nonet scenario run partition --on digitalocean",
             ""
         },
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./nonet up                     launch the nine nodes",
-            "  eval \"$(./nonet env)\"          connect the consul and nomad commands to them",
-            "  ./nonet exec consul-0 -- sh    open a shell on a node",
-            "  ./nonet down                   remove everything",
-            "  ./nonet try web.nomad          test whether this job survives failures",
+            "  ./nonet try web.nomad            test whether this job survives failures",
+            "  ./nonet scenario run partition   see what a partition does to a cluster",
+            "  ./nonet up                       launch the nine nodes",
             "",
+            "./nonet help lists all commands, and ./nonet COMMAND --help has the options of one.",
             "Exit codes: 0 success, 1 failed or not ready, 2 inconclusive (for example, a fault had no effect),",
             "3 unsupported environment (the message says what to do), 64 invalid usage, 70 internal error,",
             "130 interrupted."
@@ -200,7 +195,8 @@ public final class Main implements Callable<Integer> {
         try {
             code = arguments.length > 0 && COMMANDS.containsKey(arguments[0])
                     ? parsers.apply(arguments[0]).execute(Arrays.copyOfRange(arguments, 1, arguments.length))
-                    : parserOfAll().execute(arguments);
+                    : (arguments.length > 0 && arguments[0].equals("help") ? parserOfAll() : parserForNewcomers())
+                            .execute(arguments);
         } catch (Throwable e) {
             code = errors.report(e);
         }
@@ -249,6 +245,18 @@ public final class Main implements Callable<Integer> {
                 .add("Set up Nonet", "doctor selftest versions completion help")
                 .arrangeCommands(line);
         return configure(line);
+    }
+
+    /** The same, but its help has only the commands that most people need. */
+    private CommandLine parserForNewcomers() {
+        CommandLine line = parserOfAll();
+        new HelpGroups()
+                .add("Test, in CI or on DigitalOcean", "try rehearse scenario report")
+                .add("Reproduce an incident", "up status env partition kill heal down")
+                .add("Set up Nonet", "doctor")
+                .withoutOthers()
+                .arrangeCommands(line);
+        return line;
     }
 
     private CommandLine configure(CommandLine line) {

@@ -27,8 +27,8 @@ class MainTest {
     private Path folder;
 
     @Test
-    void showsAllCommandsWithoutOne() {
-        assertThat(run()).isEqualTo(ExitCode.OK);
+    void helpListsAllCommands() {
+        assertThat(run("help")).isEqualTo(ExitCode.OK);
         assertThat(terminal.printed())
                 .contains(
                         "up ", "status ", "list ", "env ", "ui ", "exec ", "logs ", "down ", "sweep ", "doctor ",
@@ -71,8 +71,27 @@ class MainTest {
     }
 
     @Test
-    void helpHasAGroupForEachCommandAndEachOptionOfTry() {
+    void theFirstHelpFitsAScreenAndLeadsToAllCommands() {
         assertThat(run("--help")).isEqualTo(ExitCode.OK);
+
+        assertThat(terminal.printed())
+                .contains("  try ", "  up ", "./nonet help")
+                .doesNotContain("starve");
+        assertThat(terminal.printed().lines()).hasSizeLessThanOrEqualTo(40);
+    }
+
+    @Test
+    void selftestOffersNoOptionThatItRefuses() {
+        assertThat(run("selftest", "--help")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.printed()).contains("--vault").doesNotContain("--layout", "--acl");
+
+        assertThat(run("selftest", "--layout", "three")).isEqualTo(ExitCode.USAGE);
+        assertThat(terminal.said()).contains("nine nodes");
+    }
+
+    @Test
+    void helpHasAGroupForEachCommandAndEachOptionOfTry() {
+        assertThat(run("help")).isEqualTo(ExitCode.OK);
         assertThat(run("try", "--help")).isEqualTo(ExitCode.OK);
 
         assertThat(terminal.printed().lines().filter(line -> line.matches("  [a-z]+ .*")))

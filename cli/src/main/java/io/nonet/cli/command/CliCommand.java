@@ -46,9 +46,11 @@ public abstract class CliCommand implements Callable<Integer> {
                 .setCaseInsensitiveEnumValuesAllowed(true);
         use(given);
         arrangeHelp(line);
-        line.getSubcommands()
-                .values()
-                .forEach(subcommand -> subcommand.<CliCommand>getCommand().use(given));
+        for (CommandLine subcommand : line.getSubcommands().values()) {
+            CliCommand command = subcommand.getCommand();
+            command.use(given);
+            command.arrangeHelp(subcommand);
+        }
         return line;
     }
 

@@ -18,10 +18,17 @@ public final class HelpGroups {
     private static final int WIDEST_NAME = 22;
 
     private final Map<String, List<String>> groups = new LinkedHashMap<>();
+    private boolean hasOthers = true;
 
     /** Adds a heading for these names, which are separated by spaces. */
     public HelpGroups add(String heading, String names) {
         groups.put(heading, List.of(names.split(" ", -1)));
+        return this;
+    }
+
+    /** Lists only what a group names. */
+    public HelpGroups withoutOthers() {
+        hasOthers = false;
         return this;
     }
 
@@ -76,7 +83,7 @@ public final class HelpGroups {
                         .map(name -> requireNonNull(entries.remove(name), name))
                         .toList(),
                 width)));
-        return text + (entries.isEmpty() ? "" : section("Others", entries.values(), width));
+        return text + (entries.isEmpty() || !hasOthers ? "" : section("Others", entries.values(), width));
     }
 
     private static String section(String heading, Collection<Entry> entries, int width) {

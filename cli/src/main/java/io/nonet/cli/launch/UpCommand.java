@@ -3,6 +3,7 @@ package io.nonet.cli.launch;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.dashboard.DashboardCommand;
 import io.nonet.cli.use.ClusterStatus;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -119,6 +121,20 @@ public final class UpCommand extends CliCommand {
 
     @Mixin
     private final CloudLaunch cloud = new CloudLaunch();
+
+    @Override
+    protected void arrangeHelp(CommandLine line) {
+        new HelpGroups()
+                .add(
+                        "For a first launch",
+                        "--name --layout --like --like-var --consul --nomad --dashboard --dry-run --help")
+                .add(
+                        "The cluster",
+                        "--config --no-config --consul-config --nomad-config --binaries --no-consul --acl --connect --vault --plain-api --offline --client-disks")
+                .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
+                .add("The launch and its output", "--wait --keep --json --debug")
+                .arrangeOptions(line);
+    }
 
     @Override
     public Integer call() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.KeyOptions;
 import io.nonet.cli.command.Table;
@@ -46,6 +47,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.ReflectionSupport;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -215,6 +217,21 @@ public final class ScenarioCommand extends CliCommand {
 
         @Option(names = "--dry-run", description = UpCommand.DRY_RUN)
         private boolean dryRun;
+
+        @Override
+        protected void arrangeHelp(CommandLine line) {
+            new HelpGroups()
+                    .add("For a first run", "--repeat --seed --keep --verbose --debug --dry-run --help")
+                    .add("For upgrades and drills", "--from --to --system --mistake")
+                    .add(
+                            "The cluster",
+                            "--like --like-var --layout --config --no-config --cluster --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --offline --client-disks")
+                    .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
+                    .add(
+                            "For the scenario own-job",
+                            "--job --stand-ins --var --var-file --key --key-file --nomad-variable --nomad-variable-file --artifact --volume --volume-on --meta --payload --allow-privileged --secret --secret-file --vault-policy --vault-setup --intention --config-entry --registry-login --registry-mirror --proxy --save-topology")
+                    .arrangeOptions(line);
+        }
 
         @Override
         public Integer call() {

@@ -1,5 +1,6 @@
 package io.nonet.cli.test;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.cli.command.CliCommand;
@@ -19,8 +20,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -50,6 +54,17 @@ public final class SelftestCommand extends CliCommand {
 
     @Mixin
     private final TopologyOptions options = new TopologyOptions();
+
+    /** It still parses the options that it refuses, so that it can say why. */
+    @Override
+    protected void arrangeHelp(CommandLine line) {
+        CommandSpec spec = line.getCommandSpec();
+        for (String name :
+                "--like --like-var --layout --no-consul --acl --plain-api --offline --client-disks".split(" ", -1)) {
+            OptionSpec refused = requireNonNull(spec.findOption(name), name);
+            spec.remove(refused).addOption(refused.toBuilder().hidden(true).build());
+        }
+    }
 
     @Override
     public Integer call() {

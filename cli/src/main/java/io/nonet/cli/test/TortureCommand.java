@@ -10,6 +10,7 @@ import io.nonet.chaos.schedule.Weights;
 import io.nonet.chaos.workload.Workload;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.fault.NoRepair;
 import io.nonet.cli.fault.Undisturbed;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -139,6 +141,17 @@ public final class TortureCommand extends ClusterCommand {
 
     @Mixin
     private NoRepair noRepair = new NoRepair();
+
+    @Override
+    protected void arrangeHelp(CommandLine line) {
+        new HelpGroups()
+                .add("The run", "--for --faults --workload --overlap --check --no-repair --dry-run --debug --help")
+                .add("Repeating a run", "--seed --save --schedule --shrink")
+                .add(
+                        "The cluster",
+                        "--name --like --like-var --layout --config --no-config --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --offline --client-disks")
+                .arrangeOptions(line);
+    }
 
     @Override
     public Integer call() {

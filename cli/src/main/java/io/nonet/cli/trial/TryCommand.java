@@ -117,7 +117,7 @@ public final class TryCommand extends CliCommand {
                         "For a first run",
                         "--against --from --stand-ins --var --var-file --recovery --max-outage --dry-run --help")
                 .add("The jobs of nonet.yaml", "--changed --shard --render")
-                .add("Mending the files", "--fix --write")
+                .add("Fixing the job files", "--fix --write")
                 .add(
                         "What Nonet asks, and what counts",
                         "--request --records --request-timeout --retry --service --check --through --cache --no-writes")

@@ -79,7 +79,8 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
         if (!isStated) {
             remarks.assume(count + " " + title + " servers, since no file has a number in bootstrap_expect");
         } else if (count != stated) {
-            remarks.assume(count + " " + title + " servers in place of " + stated + ", since Nonet launches 1, 3 or 5");
+            remarks.assume(count + " " + title + (count == 1 ? " server" : " servers") + " in place of " + stated
+                    + ", since Nonet launches 1, 3 or 5");
         }
         if (kinds.size() > 1 && kinds.size() < count) {
             remarks.assume("the files of " + title + "'s " + kinds.size() + " kinds of server in turn");

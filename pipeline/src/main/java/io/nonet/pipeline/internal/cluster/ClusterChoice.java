@@ -24,12 +24,12 @@ public record ClusterChoice(
     public static final Key CLUSTER = Key.text(
             "cluster",
             "NAME",
-            "An existing cluster to run on. EVERYTHING IN IT IS REMOVED, after a backup. Default: launch new ones.");
+            "REMOVES EVERYTHING in this existing cluster, after a backup, and runs on it. Default: launch new ones.");
 
     public static final Key PARALLEL = Key.text(
             "parallel",
             "N",
-            "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as this computer bears; 1 with --check. For the jobs of nonet.yaml, also how many are started at once.");
+            "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as fit the processors and memory of this computer; 1 with --check. For the jobs of nonet.yaml, also how many are started at once.");
 
     /** That of some settings. Throws a {@link WrongSettingException} if they do not go together. */
     public static ClusterChoice of(Host host, Frontend frontend, Settings settings, TopologyChoice choice) {
