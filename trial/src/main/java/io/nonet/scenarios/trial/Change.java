@@ -4,7 +4,6 @@ import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentChange;
-import io.nonet.trial.internal.change.PlannedChange;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -58,7 +57,11 @@ public final class Change {
         return new Change(files, versions, Optional.of(folder));
     }
 
-    PlannedChange on(Topology running) {
+    Optional<Path> snapshot() {
+        return snapshot;
+    }
+
+    AgentChange on(Topology running) {
         Topology from = files.isEmpty() ? running : withVersionsOf(running, files.get(0));
         if (!from.like().map(like -> like.profiles()).equals(running.like().map(like -> like.profiles()))) {
             throw new IllegalArgumentException(
@@ -68,7 +71,7 @@ public final class Change {
         for (Map.Entry<Agent, String> version : versions.entrySet()) {
             to = to.withVersion(version.getKey(), version.getValue());
         }
-        return new PlannedChange(new AgentChange(from, to), snapshot);
+        return new AgentChange(from, to);
     }
 
     private static Topology withVersionsOf(Topology running, Topology derived) {

@@ -248,7 +248,7 @@ public final class Trial {
      * @throws io.nonet.cluster.EnvironmentUnusableException for a downgrade, or a jump that the vendor does not support
      */
     public TrialResult rehearse(Cluster cluster, Change change) {
-        PlannedChange planned = change.on(cluster.topology());
+        PlannedChange planned = new PlannedChange(change.on(cluster.topology()), change.snapshot());
         planned.requirePossible();
         TrialRequest request = builder.build().rehearsing(planned);
         return planned.whyPointless()

@@ -278,6 +278,8 @@ class RulesTest {
         EXAMPLES.put(StoppedOnReconnect.class, on -> new ExampleRound(Kind.GRACEFUL, Trait.DISCONNECTS_CLIENTS)
                 .failing(1, 9)
                 .group(on ? WEB : "'MaxClientDisconnect':60000000000"));
+        EXAMPLES.put(ChangeOutcome.class, on -> outage().saw(
+                        on ? new Sighting.StepFailed(1, "step", "why") : new Sighting.Restored()));
         EXAMPLES.put(NotChecked.class, on -> crash().with(Flag.NO_REQUESTS, on));
     }
 

@@ -81,6 +81,22 @@ class SightingRulesTest {
                 arguments(replaced(WEB + "," + PORT, NONE), "failure changed-port"),
                 arguments(replaced(WEB.replace("web", "old"), NONE), "failure removed-service"),
                 arguments(replaced(WEB.replace("web", "old") + "," + PORT, Optional.of("web")), ""),
+                arguments(
+                        new Sighting.ChangeMade(List.of("a"), List.of(), List.of(), List.of("step")),
+                        "note change, note runbook"),
+                arguments(
+                        new Sighting.ChangeMade(List.of("a"), List.of("tls"), List.of(), List.of("step")),
+                        "note change, note not-rehearsed, note runbook"),
+                arguments(new Sighting.StepFailed(1, "step", "why"), "failure unsafe-change"),
+                arguments(
+                        new Sighting.WentBack(Optional.of("data"), List.of("step"), Optional.empty()),
+                        "note way-back, note runbook"),
+                arguments(
+                        new Sighting.WentBack(
+                                NONE, List.of("step"), Optional.of(new Sighting.StepFailed(1, "step", "why"))),
+                        "failure no-way-back, note runbook"),
+                arguments(new Sighting.FailsAnyway(List.of("writes-lost")), "note fails-anyway"),
+                arguments(new Sighting.Restored(), ""),
                 arguments(new Shortened("words"), "note short-timers"),
                 arguments(
                         new Retries("Vault", List.of("task"), false),

@@ -28,7 +28,8 @@ class SharesTest {
         List<List<Disturbance>> divided = shares.among(clusters);
 
         assertThat(divided).hasSize(clusters).anyMatch(share -> share.containsAll(shares.together()));
-        assertThat(divided.stream().flatMap(List::stream)).containsExactlyInAnyOrder(Disturbance.values());
+        assertThat(divided.stream().flatMap(List::stream))
+                .containsExactlyInAnyOrderElementsOf(Disturbance.chosen("all"));
         assertThat(divided).allSatisfy(share -> assertThat(share).isSorted().allMatch(one -> one.lackIn(
                         Shapes.smallest(NINE, job(3, "docker", 100), share))
                 .isEmpty()));

@@ -108,7 +108,7 @@ class TrialPlanTest {
     /** They would change what the later ones show. */
     @Test
     void thoseThatShortenTimersComeLast() {
-        assertThat(Stream.of(Disturbance.values())
+        assertThat(Disturbance.chosen("all").stream()
                         .map(one -> Disturber.of(one).needsShortTimers())
                         .toList())
                 .isSorted();
