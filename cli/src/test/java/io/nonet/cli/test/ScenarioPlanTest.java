@@ -297,7 +297,7 @@ class ScenarioPlanTest {
         Options options = new Options();
         new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(words.toArray(String[]::new));
         CliContext context = new CliContext(terminal.terminal(), Clock.systemUTC(), folder, Map.of(), () -> {
-            throw new AssertionError("a plan needs no engine");
+            throw new EnvironmentUnusableException("No engine.", "A plan needs none.");
         });
         return ScenarioPlan.of(
                 SHIPPED.named(scenario).orElseThrow(),
