@@ -59,7 +59,9 @@ record MachineContainer(
             // Every probe of a link is answered, also when many come from one node; see answer_probes in Links.
             "net.ipv4.icmp_ratemask", "0",
             // Toxiproxy dials one connection of a link after another: a dead peer blocks the link for 3 s, not 70 s.
-            "net.ipv4.tcp_syn_retries", "1");
+            "net.ipv4.tcp_syn_retries", "1",
+            // As on a real machine, only root may listen below it. Docker lets every user in a container do so.
+            "net.ipv4.ip_unprivileged_port_start", "1024");
 
     /** Follows the container's name in that of the volume of its own engine. */
     static final String ENGINE_VOLUME = "-docker";

@@ -68,6 +68,28 @@ class HopelessStartIT {
         assertThat(reason(cluster, job)).contains("does not start", ANSWER);
     }
 
+    @Test
+    void aUserWhoMayNotListenOnALowPort(Cluster cluster) {
+        JobFile job = new JobFile("shop.nomad", """
+                job "shop" {
+                  datacenters = ["dc1"]
+                  group "web" {
+                    restart { delay = "1s" }
+                    task "web" {
+                      driver = "raw_exec"
+                      user   = "nobody"
+                      config {
+                        command = "perl"
+                        args    = ["-MIO::Socket::INET", "-e", "$s = IO::Socket::INET->new(LocalPort => 443, Listen => 64) or die $!; 1 while $s->accept"]
+                      }
+                    }
+                  }
+                }
+                """);
+
+        assertThat(reason(cluster, job)).contains("does not start", "Permission denied");
+    }
+
     /** The task freezes its executor for a while, as a busy host would. */
     @Test
     void aTaskWhoseEndNomadReportsLate(Cluster cluster) {
