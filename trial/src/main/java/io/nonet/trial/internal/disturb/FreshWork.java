@@ -11,6 +11,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.observe.TaskOutput;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,14 @@ record FreshWork(Cluster cluster, Topology next, List<AdaptedJob> all) {
             Optional<String> problem =
                     update.awaitEnd(update.limitOfOne().plus(job.startLimit), () -> update.whyNeverHealthy(outlook));
             if (problem.isPresent()) {
-                return Optional.of("Job " + job.id() + " cannot start again. " + problem.get() + outlook.lastAnswers());
+                String why = job.running.allocations().stream()
+                        .filter(update::runs)
+                        .flatMap(one -> TaskOutput.whyFailed(job.running, one).stream())
+                        .findFirst()
+                        .map("\n"::concat)
+                        .orElse("");
+                return Optional.of(
+                        "Job " + job.id() + " cannot start again. " + problem.get() + why + outlook.lastAnswers());
             }
         }
         return run(all.stream().filter(job -> job.model().isBatch()).toList());

@@ -4,6 +4,8 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Allocations;
 import io.nonet.client.nomad.Allocations.Output;
+import io.nonet.client.nomad.TaskState;
+import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.RunningJob;
@@ -12,6 +14,9 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.TaskLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,6 +27,13 @@ public final class TaskOutput {
     private static final int LONGEST_LINE = 500;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
 
+    private static final List<EventType> FAILURES = List.of(
+            EventType.CANNOT_START,
+            EventType.FAILED_VALIDATION,
+            EventType.FAILED_HOOK,
+            EventType.TEMPLATE_FAILED,
+            EventType.FAILED_EXIT);
+
     private TaskOutput() {}
 
     /** The last lines of the first task that has ended by itself; none if there is no such task. */
@@ -31,6 +43,22 @@ public final class TaskOutput {
                 .map(end -> log(job, end.allocation(), end.task()).lines())
                 .orElse(List.of());
         return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
+    }
+
+    /** Nomad's words for why a task of this allocation has failed, with its last output. Empty if none has. */
+    public static Optional<String> whyFailed(RunningJob job, Allocation allocation) {
+        for (Map.Entry<String, TaskState> task : new TreeMap<>(allocation.taskStates()).entrySet()) {
+            Optional<Event> failure = task.getValue().events().stream()
+                    .filter(event -> FAILURES.stream().anyMatch(type -> type.matches(event)))
+                    .findFirst();
+            if (failure.isPresent()) {
+                List<String> lines = log(job, allocation, task.getKey()).lines();
+                return Optional.of("Task " + task.getKey() + ": "
+                        + failure.get().displayMessage()
+                        + (lines.isEmpty() ? "" : "; its last output: " + Phrases.quote(lines.get(lines.size() - 1))));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The beginning and the end of both its streams. */
