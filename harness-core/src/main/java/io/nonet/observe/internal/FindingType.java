@@ -365,6 +365,11 @@ public enum FindingType {
             "A replica passes its checks, but no longer gets the records of its primary.",
             "Let the server resume its replication by itself. Nomad runs no prestart or poststart task again"
                     + " when it restarts a task that has crashed. Let the check fail while the replica lags."),
+    UNSHARED_DATA(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Each instance of a store has records of its own, so they end with that instance.",
+            "Run a single instance with a volume, or let the servers replicate and give each a volume. If it is a cache, say so with `--cache SERVICE`."),
     UNSAVED_WRITES(
             Gravity.CAUSE,
             Accept.NO,

@@ -87,6 +87,7 @@ final class ProblemTitle {
             case MISSING_CHECK -> "it has no health check, and gets requests before it is ready";
             case GROUPS_UPDATED_TOGETHER -> "all its groups are updated at once";
             case SPLIT_BRAIN -> "an isolated member accepts writes";
+            case UNSHARED_DATA -> "its instances share no data";
             case ONE_WRITER -> "it depends on one primary";
             case STALE_REPLICA -> "a replica stops replicating";
             case VOLUME_USED_TWICE -> "two instances use one volume";

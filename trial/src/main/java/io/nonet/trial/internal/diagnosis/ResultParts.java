@@ -36,6 +36,7 @@ final class ResultParts {
     private static final FindingType[] LOSE_DATA = {
         FindingType.DATA_STAYS,
         FindingType.UNSAVED_WRITES,
+        FindingType.UNSHARED_DATA,
         FindingType.SPLIT_BRAIN,
         FindingType.STALE_REPLICA,
         FindingType.VOLUME_USED_TWICE

@@ -117,7 +117,13 @@ public final class Rules {
             new NoWayBack(),
             each(
                     StoreFacts::of,
-                    all(new StaleReplica(), new VolumeUsedTwice(), new SplitBrain(), new OneWriter(), new NoQuorum())),
+                    all(
+                            new StaleReplica(),
+                            new VolumeUsedTwice(),
+                            new SplitBrain(),
+                            new UnsharedData(),
+                            new OneWriter(),
+                            new NoQuorum())),
             // After StaleReplica.
             new OldPrimaryAddress(),
             new StoppedFirst(),

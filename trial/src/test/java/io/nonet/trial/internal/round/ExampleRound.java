@@ -57,6 +57,7 @@ public final class ExampleRound {
         CONNECTION_ENDED,
         PACED,
         ONE_WRITER,
+        RECORDS_SPLIT,
         REPLICA,
         SPARED,
         PINNED,
@@ -266,7 +267,14 @@ public final class ExampleRound {
                 given(Flag.STILL_FAILING, "all fail"),
                 List.of(new KeptConnection("client", given(Flag.CONNECTION_ENDED, 1L), Optional.empty())),
                 lostWrites.map(lost -> new Writes(
-                        "t", 100, lost, 0, Optional.empty(), Optional.empty(), false, flags.contains(Flag.ONE_WRITER))),
+                        "t",
+                        100,
+                        lost,
+                        flags.contains(Flag.RECORDS_SPLIT) ? 50 : 0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        flags.contains(Flag.ONE_WRITER))),
                 given(Flag.LOGIN_REFUSED, "wrong password"),
                 flags.contains(Flag.PACED));
     }

@@ -202,6 +202,7 @@ class RulesTest {
         EXAMPLES.put(NoLastingStorage.class, on -> crash().group(task("'Driver':'docker'"))
                 .with(Flag.UNHEALTHY)
                 .lostWrites(on ? 5 : 0));
+        EXAMPLES.put(UnsharedData.class, on -> drain().lostWrites(5).with(Flag.RECORDS_SPLIT, on));
         EXAMPLES.put(UnsavedWrites.class, on -> crash().lostWrites(5)
                 .disks(on ? declaring(Set.of()) : TestingRound.NO_FILES));
         EXAMPLES.put(WeakCheck.class, on -> update().check(".x", ".")

@@ -1,0 +1,34 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.UNSHARED_DATA;
+
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.facts.StoreFacts;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.round.Writes;
+import java.util.List;
+
+/** Records were lost with an instance, since the others had no copy. */
+final class UnsharedData implements Rule.OfStore<StoreFacts> {
+    @Override
+    public void check(StoreFacts store, Report report) {
+        GroupFacts owner = store.owner();
+        Writes writes = store.writes();
+        boolean mayReplicate = writes.hasOneWriter()
+                || owner.impact.has(Trait.CUTS_PEERS)
+                || owner.round.record.members().hasPeers(owner.group);
+        if (mayReplicate || !store.hasLostRecords() || writes.lost() == 0 || writes.notEverywhere() == 0) {
+            return;
+        }
+        List<String> unmounted = owner.data.unnamedVolumes;
+        report.add(
+                UNSHARED_DATA,
+                "The instances of service " + store.name() + " share no data: " + writes.notEverywhere()
+                        + " of the records that are left are only in some of them."
+                        + (unmounted.isEmpty()
+                                ? ""
+                                : " Nothing is mounted at " + Phrases.some(unmounted)
+                                        + ", so each new container starts empty."));
+    }
+}
