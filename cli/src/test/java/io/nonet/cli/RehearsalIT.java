@@ -187,6 +187,14 @@ class RehearsalIT {
     }
 
     @Test
+    void aJobThatTheNextVersionRefusesIsNotSafe() throws Exception {
+        Files.writeString(folder.resolve("desk.nomad"), JOB.replace("# more", "kill_timeout = \"11m\""));
+
+        assertThat(rehearse(ExitCode.FAILED, "--nomad", "1.4.3", "--to", "nomad=1.6.3"))
+                .contains("ProgressDeadline");
+    }
+
+    @Test
     void aPolicyOfTheSnapshotThatNoLongerParsesIsNamed() throws Exception {
         String secret = UUID.randomUUID().toString();
         String name = "backup-" + secret.substring(0, 8);

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.client.ApiException;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.AdaptedJob;
@@ -49,8 +50,14 @@ record FreshWork(Cluster cluster, Topology next, List<AdaptedJob> all) {
             JobUpdate update;
             try {
                 update = JobUpdate.ofMeta(stage, job);
-            } catch (JobFileException e) {
-                return Optional.of("Nomad refuses job " + job.id() + ": " + Story.reason(e));
+            } catch (ApiException e) {
+                if (e.status() != 400 && (e.status() != 500 || e.isUnserved())) {
+                    throw e;
+                }
+                return Optional.of("Nomad refuses job " + job.id() + ": "
+                        + e.body()
+                                .replaceAll("(rpc error: )*\\d+ errors? occurred:\\s*\\*\\s*", "")
+                                .strip());
             }
             Outlook outlook =
                     new Outlook(job, update::runs, Collections.max(List.of(update.limitOfOne(), job.startLimit)));
