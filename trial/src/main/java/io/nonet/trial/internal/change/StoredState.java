@@ -35,10 +35,16 @@ public final class StoredState {
             "service-intentions",
             "mesh");
 
-    /** On the server, since the values may be large and secret. A line of the export has one field. */
+    /** On the server, since the values may be large and secret. {@code consul kv export} takes several times as long. */
     private static final String KEYS = """
             set -o pipefail
-            consul kv export | perl -MDigest::MD5=md5_hex -ne '$key = $1 if /^\\s*"key": "(.*)",$/; print substr(md5_hex($_), 0, 8), " $key\\n" if /^\\s*"value":/'
+            [ ! -r /etc/nonet/operator-consul.env ] || . /etc/nonet/operator-consul.env
+            curl -sS -w '%{http_code}' --cacert "$CONSUL_CACERT" --cert "$CONSUL_CLIENT_CERT" --key "$CONSUL_CLIENT_KEY" \\
+                -H @<(printf 'X-Consul-Token: %s' "${CONSUL_HTTP_TOKEN:-}") "$CONSUL_HTTP_ADDR/v1/kv/?recurse" |
+                perl -MDigest::MD5=md5_hex -ne '
+                    BEGIN { $/ = q("ModifyIndex":) }
+                    print substr(md5_hex($2), 0, 8), " $1\\n" if /"Key":"((?:[^"\\\\]|\\\\.)*+)",("Flags":\\d+,"Value":(?:"[^"]*+"|null))/;
+                    die "Consul answered ", substr($_, -3), "\\n" if eof && !/(200|404)$/'
             """;
 
     private final Cluster cluster;
