@@ -66,7 +66,7 @@ class DifferencesPageTest {
         Path made = Files.writeString(Path.of("target/differences.md"), page);
 
         assertThat(Path.of("../docs/reference/differences.md"))
-                .as("the page is outdated; run: cp cli/target/differences.md docs/")
+                .as("the page is outdated; run: cp cli/target/differences.md docs/reference/")
                 .hasSameTextualContentAs(made, UTF_8);
     }
 

@@ -61,7 +61,12 @@ record MachineContainer(
             // Toxiproxy dials one connection of a link after another: a dead peer blocks the link for 3 s, not 70 s.
             "net.ipv4.tcp_syn_retries", "1",
             // As on a real machine, only root may listen below it. Docker lets every user in a container do so.
-            "net.ipv4.ip_unprivileged_port_start", "1024");
+            "net.ipv4.ip_unprivileged_port_start", "1024",
+            // As systemd sets it. With the kernel's 10, a program that logs to a socket blocks or loses lines.
+            "net.unix.max_dgram_qlen", "512");
+
+    /** As on a real machine. Docker's own has 64 MB, which a database in an {@code exec} task outgrows. */
+    private static final Map<String, String> SHARED_MEMORY = Map.of("/dev/shm", "rw,nosuid,nodev,exec,size=50%");
 
     /** Follows the container's name in that of the volume of its own engine. */
     static final String ENGINE_VOLUME = "-docker";
@@ -139,6 +144,7 @@ record MachineContainer(
                                 port))
                         .toList())
                 .withSysctls(SYSCTLS)
+                .withTmpFs(SHARED_MEMORY)
                 // Services keep their own logs; what a dying init prints is all that comes here.
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "1m")));
         if (node.is(Role.NOMAD_CLIENT)) {

@@ -148,6 +148,14 @@ class StockAgentsIT {
                 .noneMatch(row -> row.when == KnownDifference.When.BY_DEFAULT);
     }
 
+    /** Those that a container has of its own, and that a task can notice. */
+    private static void assertKernelSettingsOfDebian(Cluster cluster) {
+        String script =
+                "cd /proc/sys/net && cat ipv4/ip_unprivileged_port_start unix/max_dgram_qlen && grep ' /dev/shm ' /proc/mounts";
+        String seen = cluster.shell(cluster.topology().nomadClients().get(0)).run(script);
+        assertThat(seen).startsWith("1024\n512\n").doesNotContain("noexec", "size=65536k");
+    }
+
     /** Requires that the run lists each difference. Returns those that were seen. */
     private List<KnownDifference> compare(TopologyBuilder builder) throws IOException {
         Topology topology = builder.nomadClients(1).offline(true).build();
@@ -168,6 +176,7 @@ class StockAgentsIT {
                     .filteredOn(mismatch -> listed.stream().noneMatch(mismatch::isOf))
                     .as("differences that the run does not list")
                     .isEmpty();
+            assertKernelSettingsOfDebian(cluster);
             run.finish(Verdict.PASSED, "each difference is listed");
             return listed.stream()
                     .filter(row -> mismatches.stream().anyMatch(mismatch -> mismatch.isOf(row)))

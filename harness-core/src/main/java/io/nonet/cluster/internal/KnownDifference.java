@@ -143,6 +143,11 @@ public enum KnownDifference {
             When.ALWAYS,
             Where.ALL,
             "A node gives up connecting to a silent peer after one retry, in about 3 s. Linux's default is about 2 min."),
+    ICMP_RATE(When.ALWAYS, Where.ALL, "Nodes send ICMP errors without Linux's rate limit."),
+    OPEN_FILES(
+            When.ALWAYS,
+            Where.ALL,
+            "Agents and tasks inherit the limit on open files from Docker, or 1,048,576 on droplets. The vendor's units set 65,536."),
     START_ORDER(
             When.ALWAYS,
             Where.NOMAD,
@@ -161,6 +166,15 @@ public enum KnownDifference {
             When.ON_DOCKER,
             Where.ALL,
             "Nodes share one kernel, clock and disk, boot in seconds, and each sees all processors and memory of the host."),
+    HOST_KERNEL(
+            When.ON_DOCKER,
+            Where.ALL,
+            "Nodes have the host's vm.*, fs.*, kernel.* and TCP settings, such as vm.max_map_count, and its limits on processes and core files."),
+    NO_IPV6(When.ON_DOCKER, Where.ALL, "Nodes have no IPv6 address, and with older Docker engines not even ::1."),
+    LASTING_TMP(
+            When.ON_DOCKER,
+            Where.ALL,
+            "A node keeps /tmp over a reboot. Debian 13 has it in memory, and so empties it."),
     THREADS(
             When.ON_DOCKER,
             Where.ALL,
