@@ -6,6 +6,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.topology.NodeSpec;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,8 +61,12 @@ record Gossip(AgentSystem system, Map<NodeSpec, List<Member>> seen) {
     }
 
     String lostInWords() {
-        List<NodeSpec> lost = lost();
-        return lost.size() > 3 ? lost.size() + " agents" : String.join(", ", Readiness.names(lost));
+        return some(Readiness.names(lost()), "agents");
+    }
+
+    /** A few names, or else their number with the noun. */
+    static String some(Collection<String> names, String plural) {
+        return names.size() > 3 ? names.size() + " " + plural : String.join(", ", names);
     }
 
     /** Whether each agent shows each node as alive or leaving, so that gossip has nobody to reconnect to. */

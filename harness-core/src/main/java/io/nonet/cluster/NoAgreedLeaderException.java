@@ -12,20 +12,20 @@ public final class NoAgreedLeaderException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     NoAgreedLeaderException(String system, String needed, Map<NodeSpec, String> answers) {
-        super(system + " has no leader that " + needed + " agents name: " + byAnswer(answers));
+        super(system + " has no leader on which " + needed + " agents agree. The answer " + byAnswer(answers));
     }
 
     NoAgreedLeaderException(NoAgreedLeaderException cause, String remedy) {
         super(cause.getMessage() + "\n  What to do: " + remedy, cause);
     }
 
-    /** Such as {@code consul-0: none; consul-1, consul-2: consul-2}. */
+    /** Such as {@code from consul-0: none; from 8 agents: consul-2}. */
     private static String byAnswer(Map<NodeSpec, String> answers) {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         answers.forEach((node, answer) ->
                 nodes.computeIfAbsent(answer, key -> new ArrayList<>()).add(node.name()));
         return nodes.entrySet().stream()
-                .map(entry -> String.join(", ", entry.getValue()) + ": " + entry.getKey())
+                .map(entry -> "from " + Gossip.some(entry.getValue(), "agents") + ": " + entry.getKey())
                 .collect(Collectors.joining("; "));
     }
 }

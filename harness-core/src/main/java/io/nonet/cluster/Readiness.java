@@ -396,13 +396,17 @@ public final class Readiness {
                 && (health.healthy()
                         ? health.failureTolerance() == tolerance
                         : health.servers().stream().allMatch(server -> server.healthy() || hasCaughtUp.test(server)));
-        return good
-                ? List.of()
-                : List.of(system + "'s autopilot: expected healthy, " + servers.size() + " voters, failure tolerance "
-                        + tolerance + "; found " + (health.healthy() ? "healthy" : "not healthy") + ", " + voters
-                        + " voters, failure tolerance " + health.failureTolerance()
-                        + serversThatAreNot(ServerHealth::healthy, health, "; not healthy: ")
-                        + serversThatAreNot(ServerHealth::voter, health, "; without a vote: "));
+        if (good) {
+            return List.of();
+        }
+        String named = Stream.of(
+                        serversThatAreNot(ServerHealth::voter, health, "has not promoted to voter: "),
+                        serversThatAreNot(ServerHealth::healthy, health, "reports as unhealthy: "))
+                .filter(words -> !words.isEmpty())
+                .collect(Collectors.joining("; it "));
+        String counted = "has " + voters + " of " + servers.size() + " voters, and a failure tolerance of "
+                + health.failureTolerance() + " in place of " + tolerance;
+        return List.of(system + "'s autopilot " + (named.isEmpty() ? counted : named));
     }
 
     /** The names of the servers that are not good, after a prefix; an empty text if all are good. */
@@ -425,12 +429,12 @@ public final class Readiness {
                         byView.computeIfAbsent(alive, view -> new ArrayList<>()).add(node.name()));
         byView.remove(expected);
         List<String> problems = new ArrayList<>();
-        byView.forEach((alive, agents) -> problems.add(system.agent().title() + "'s gossip, as seen by "
-                + (agents.size() == nodes.size() ? "all agents" : String.join(", ", agents)) + ": "
+        byView.forEach((alive, agents) -> problems.add("In " + system.agent().title() + "'s gossip, "
+                + (agents.size() == nodes.size() ? "the agents" : Gossip.some(agents, "agents")) + " "
                 + Stream.concat(
-                                lacking(expected, alive, "not alive: "),
-                                lacking(alive, expected, "alive, but no node of this cluster: "))
-                        .collect(Collectors.joining("; "))));
+                                lacking(expected, alive, "cannot see "),
+                                lacking(alive, expected, "can see strangers to this cluster: "))
+                        .collect(Collectors.joining(", and "))));
         return problems;
     }
 
@@ -438,7 +442,7 @@ public final class Readiness {
     private static Stream<String> lacking(Set<String> names, Set<String> others, String prefix) {
         List<String> lacking =
                 names.stream().filter(name -> !others.contains(name)).toList();
-        return lacking.isEmpty() ? Stream.empty() : Stream.of(prefix + String.join(", ", lacking));
+        return lacking.isEmpty() ? Stream.empty() : Stream.of(prefix + Gossip.some(lacking, "members"));
     }
 
     static Set<String> names(List<NodeSpec> nodes) {

@@ -4,6 +4,7 @@ import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.observe.internal.Help;
 import java.time.Duration;
 import java.util.HashSet;
@@ -12,8 +13,6 @@ import java.util.Set;
 
 /** Nonet's {@link Help} during one wait for a ready cluster. Run it every few seconds. Not thread-safe. */
 final class RecoveryHelp implements Runnable {
-    /** An agent that really leaves has ended by then: {@code gracefulTimeout} of Consul's agent, which is longer than Nomad's. */
-    private static final Duration LONGEST_LEAVE = Duration.ofSeconds(15);
 
     private final Cluster cluster;
     private final Duration patience;
@@ -59,7 +58,7 @@ final class RecoveryHelp implements Runnable {
 
     /** Whether to wait no longer. Warns if so. */
     private boolean giveUpOn(Gossip gossip) {
-        boolean isStuck = cluster.timeline().since(lastHopeful).compareTo(LONGEST_LEAVE) > 0;
+        boolean isStuck = cluster.timeline().since(lastHopeful).compareTo(AgentTimers.LONGEST_LEAVE) > 0;
         Duration waited = cluster.timeline().since(start);
         if (!isStuck && waited.compareTo(patience) < 0) {
             return false;
@@ -70,7 +69,7 @@ final class RecoveryHelp implements Runnable {
                                 gossip.system().agent().title(),
                                 waited.toSeconds(),
                                 isStuck
-                                        ? "gossip keeps showing a member as leaving"
+                                        ? "gossip keeps showing a member as leaving, as it may after a short partition"
                                         : gossip.lostInWords() + " miss each other in gossip"));
         return true;
     }

@@ -47,8 +47,8 @@ class AgentSystemTest {
         assertThat(system.leader(system.servers().subList(0, 2)).name()).isEqualTo("consul-1");
         assertThatExceptionOfType(NoAgreedLeaderException.class)
                 .isThrownBy(system::leader)
-                .withMessageContaining("Consul has no leader that all agents name")
-                .withMessageContaining("consul-0, consul-1: consul-1; consul-2: consul-2");
+                .withMessageContaining("all agents")
+                .withMessageContaining("consul-0, consul-1: consul-1; from consul-2: consul-2");
     }
 
     @Test

@@ -101,15 +101,15 @@ class ReadinessTest {
                         server("consul-0", true, true),
                         server("consul-1", false, false)))
                 .containsExactly(
-                        "Consul's autopilot: expected healthy, 3 voters, failure tolerance 1; found not healthy,"
-                                + " 2 voters, failure tolerance 0; not healthy: consul-1, consul-2; without a vote: consul-1");
+                        "Consul's autopilot has not promoted to voter: consul-1; it reports as unhealthy: consul-1, consul-2");
     }
 
     @Test
     void aServerThatAutopilotDoesNotListIsMissingAsAVoter() {
         assertThat(problems(true, 0, server("consul-0", true, true), server("consul-1", true, true)))
-                .containsExactly("Consul's autopilot: expected healthy, 3 voters, failure tolerance 1; found healthy,"
-                        + " 2 voters, failure tolerance 0");
+                .singleElement()
+                .asString()
+                .contains("2 of 3 voters");
     }
 
     @Test
@@ -142,7 +142,7 @@ class ReadinessTest {
         assertThat(Readiness.autopilotProblems("Consul", TOPOLOGY.consulServers(), seen, server -> true))
                 .singleElement()
                 .asString()
-                .contains("without a vote: consul-2");
+                .contains("voter: consul-2");
     }
 
     @Test
@@ -159,7 +159,7 @@ class ReadinessTest {
         seen = Map.of("consul-0", List.of("consul-0"), "consul-1", ALL, "consul-2", ALL);
 
         assertThat(Readiness.gossipProblems(system))
-                .containsExactly("Consul's gossip, as seen by consul-0: not alive: consul-1, consul-2");
+                .containsExactly("In Consul's gossip, consul-0 cannot see consul-1, consul-2");
         assertThat(Gossip.of(system).rejoin()).contains("consul-0");
         assertThat(joined).contains("consul-0>consul-1", "consul-0>consul-2");
     }

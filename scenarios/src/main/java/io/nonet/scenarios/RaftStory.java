@@ -12,6 +12,7 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.client.MemberStatus;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -427,12 +429,20 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         long healing = now();
         step("heal the network", fault::heal);
         step("wait until all links work again", fault::awaitHealed);
+        AtomicLong leavingSince = new AtomicLong(Long.MAX_VALUE);
         Optional<NodeSpec> agreed = step("wait until all servers agree on a leader", () -> await(
                         "a leader that all servers agree on", bound.twice())
                 .until(
-                        () -> since(healing).toSeconds() > bound.limit() && showsAServerAsLeaving()
-                                ? Optional.<NodeSpec>empty()
-                                : Optional.of(system.leader()),
+                        () -> {
+                            if (showsAServerAsLeaving()) {
+                                leavingSince.accumulateAndGet(now(), Math::min);
+                            } else {
+                                leavingSince.set(Long.MAX_VALUE);
+                            }
+                            return now() - leavingSince.get() > AgentTimers.LONGEST_LEAVE.toNanos()
+                                    ? Optional.<NodeSpec>empty()
+                                    : Optional.of(system.leader());
+                        },
                         any -> true));
         if (agreed.isEmpty()) {
             awaitReady();

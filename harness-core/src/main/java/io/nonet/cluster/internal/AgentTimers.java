@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * <p>Example: {@code cluster.nomadSystem().timers().heartbeatGrace()}.
  */
 public final class AgentTimers {
+    /** An agent that really leaves has ended by then: {@code gracefulTimeout} of Consul's agent, which is longer than Nomad's. */
+    public static final Duration LONGEST_LEAVE = Duration.ofSeconds(15);
+
     /** How often gossip calls a member that has failed: {@code ReconnectInterval} of {@code hashicorp/serf}. No setting changes it. */
     public static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(30);
 
