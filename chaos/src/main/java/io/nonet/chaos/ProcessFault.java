@@ -130,12 +130,12 @@ public record ProcessFault(String node, Service service, Action action) implemen
                     yield "the process is frozen, no answer";
                 }
                 case RESTART -> {
-                    String proof = awaitHealed();
+                    awaitHealed();
                     String now = services.processId(service);
                     if (now.equals(processBefore)) {
                         throw new FaultException(target + " is still process " + processBefore);
                     }
-                    yield "process " + processBefore + " was replaced by " + now + ": " + proof;
+                    yield "process " + processBefore + " was replaced by " + now;
                 }
             };
         }

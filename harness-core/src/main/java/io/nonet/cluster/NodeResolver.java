@@ -51,12 +51,16 @@ final class NodeResolver {
                     .saying("cluster " + cluster.name() + " has no " + word + ".");
         }
         new Procedure(cluster)
-                .step("take " + names(meant.stream().map(NamedNode::node).toList()) + " for " + word, () -> {
-                    chosen.addAll(meant);
-                    cluster.timeline()
-                            .record(new Observation.NodesNamed(
-                                    word, meant.stream().map(NamedNode::name).toList()));
-                });
+                .step(
+                        "resolve " + word + " to "
+                                + names(meant.stream().map(NamedNode::node).toList()),
+                        () -> {
+                            chosen.addAll(meant);
+                            cluster.timeline()
+                                    .record(new Observation.NodesNamed(
+                                            word,
+                                            meant.stream().map(NamedNode::name).toList()));
+                        });
     }
 
     private List<NamedNode> meaning(String word) {

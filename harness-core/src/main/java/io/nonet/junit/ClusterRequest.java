@@ -83,7 +83,10 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
             }
             found.agents().stream()
                     .filter(agent -> found.nodes(agent.servers()).size() < need.servers())
-                    .forEach(agent -> lacks.add(need.servers() + " " + agent.title() + " servers"));
+                    .forEach(agent -> lacks.add(
+                            need.servers() == 1
+                                    ? "a " + agent.title() + " server"
+                                    : need.servers() + " " + agent.title() + " servers"));
             List<NodeSpec> clients = found.nomadClients();
             if (clients.size() < need.clients()) {
                 lacks.add(need.clients() == 1 ? "a Nomad client" : need.clients() + " Nomad clients");

@@ -92,7 +92,7 @@ public final class RemovalCommands {
                 int machines = found.map(known -> known.machines().size()).orElse(0);
                 terminal.print(
                         "Removed cluster " + name + ": " + HumanText.count(machines, "machine") + " (" + resources
-                                + " containers, volumes and networks in total) and the certificates in "
+                                + " Docker objects) and the certificates in "
                                 + directory.path() + ".");
             }
             return ExitCode.OK;

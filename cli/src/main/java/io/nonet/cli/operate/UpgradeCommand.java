@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
         header = "Upgrade Consul or Nomad on a running cluster.",
         description = {
             "Upgrades agents one by one: servers before clients, and the leader as the last server. After"
-                    + " each it waits until the node's services pass their checks again, autopilot is healthy and the"
-                    + " cluster is ready. Tasks keep running.",
+                    + " each it waits until autopilot is healthy and the cluster is ready, and after a Consul agent"
+                    + " until the node's services pass their checks again. Tasks keep running.",
             "Ctrl-C finishes the current node and stops; the same command continues with the others."
                     + " Downgrades, and upgrades that HashiCorp does not support, are refused."
         },

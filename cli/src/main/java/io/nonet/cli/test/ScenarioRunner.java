@@ -318,7 +318,7 @@ record ScenarioRunner(
 
         /** A table of the tests, then a line for each scenario, with the run folders of its tests that have not passed. */
         List<String> lines() {
-            Table table = new Table("RESULT", "CASE", "CLIENTS");
+            Table table = new Table("RESULT", "CASE", "IMPACT");
             tests.forEach(
                     test -> table.row(test.word(), test.test(), test.clients().orElse("-")));
             List<String> lines = new ArrayList<>(table.lines());

@@ -167,7 +167,7 @@ public final class RehearseCommand extends CliCommand {
             if (dryRun) {
                 return pipeline.fitOne(List.of(), this::tell, results -> finish(results, list), fitted -> {
                     terminal.say(
-                            "The agents accept the next files. Nothing was launched, so this does not show that the change is safe.");
+                            "The new files are valid. Nothing was launched, so this does not show that the change is safe.");
                     return ExitCode.OK;
                 });
             }

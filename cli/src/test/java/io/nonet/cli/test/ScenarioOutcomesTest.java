@@ -37,7 +37,7 @@ class ScenarioOutcomesTest {
     void listsAllTestsAndTheRunFoldersOfThoseThatFailed() {
         assertThat(outcomes(ExitCode.OK, ExitCode.FAILED, ExitCode.OK).lines())
                 .containsExactly(
-                        "RESULT  CASE   CLIENTS",
+                        "RESULT  CASE   IMPACT",
                         "passed  test0  -",
                         "failed  test1  -",
                         "passed  test2  -",

@@ -45,7 +45,9 @@ public record PlacementFailure(
             reasons.add(
                     nodesEvaluated == 0
                             ? "no ready client in its datacenters"
-                            : "none of " + nodesEvaluated + " clients is suitable");
+                            : nodesEvaluated == 1
+                                    ? "the only client is not suitable"
+                                    : "none of " + nodesEvaluated + " clients is suitable");
         }
         return List.copyOf(reasons);
     }

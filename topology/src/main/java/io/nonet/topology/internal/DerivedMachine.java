@@ -105,7 +105,7 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
         int ofServers = (int) servers.stream().filter(ConfiguredAgent::isClient).count();
         int each = kinds.size() == 1 ? Math.max(2, USUAL_COUNT - ofServers) : kinds.size() <= 4 ? 2 : 1;
         remarks.assume(each + (kinds.size() == 1 ? " Nomad clients" : " of each kind of Nomad client")
-                + ", since no setting has their number");
+                + ", since the files give no count");
         return kinds.stream()
                 .flatMap(kind -> Collections.nCopies(each, kind).stream())
                 .toList();

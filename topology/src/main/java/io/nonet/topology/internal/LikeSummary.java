@@ -44,17 +44,15 @@ public final class LikeSummary {
                         .map(agent -> profiles.raftMultiplier(
                                         agent, topology.nodes(agent.servers()).get(0)) + " in " + agent.title())
                         .collect(Collectors.joining(" and ")));
-        add(
-                lines,
-                "replaced: ",
-                String.join(
-                        ", ",
-                        texts(
-                                notes,
-                                Outcome.REPLACED,
-                                note -> note.detail().matches("nonet|plugins|enterprise|obsolete|metadata")
-                                        ? note.key()
-                                        : note.detail())));
+        String replaced = String.join(
+                ", ",
+                texts(
+                        notes,
+                        Outcome.REPLACED,
+                        note -> note.detail().matches("nonet|plugins|enterprise|obsolete|metadata")
+                                ? note.key()
+                                : note.detail()));
+        add(lines, "replaced: ", replaced.isEmpty() ? "" : replaced + "; Nonet uses its own settings for these");
         add(
                 lines,
                 "left out: ",

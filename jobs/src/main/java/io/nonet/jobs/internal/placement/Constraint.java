@@ -147,6 +147,8 @@ public record Constraint(String left, String operator, String right) {
     /** As in a job file. */
     @Override
     public String toString() {
-        return (left + " " + operator + " " + right).strip();
+        return operator.equals("in")
+                ? "the datacenter " + right.replace(",", " or ")
+                : (left + " " + operator + " " + right).strip();
     }
 }
