@@ -10,8 +10,11 @@
 @for(var problem : run.diagnosis().problems())
 <li><h3>${ProblemWords.heading(problem, Words::fileName)}</h3>
 <p>${ProblemWords.whatHappened(problem)}</p>
-@for(var reason : ProblemWords.reasons(problem))
-<p><strong>Why:</strong> ${reason}</p>
+@if(ProblemWords.why(problem).isPresent())
+<p><strong>Why:</strong> ${ProblemWords.why(problem).get()}</p>
+@endif
+@for(var text : ProblemWords.more(problem))
+<p><strong>Also:</strong> ${text}</p>
 @endfor
 @if(problem.remedy().isPresent())
 <p><strong>Fix:</strong> ${problem.remedy().get()}</p>

@@ -177,9 +177,9 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
         return Optional.of(new Step("if it is only a cache, let it lose its data", command));
     }
 
-    /** An outage with a known cause should be fixed, and not accepted. */
+    /** An outage with a deeper cause than a setting should be fixed, and not accepted. */
     private Optional<Step> tolerate(Problem problem) {
-        if (!problem.causes().isEmpty()) {
+        if (!problem.causes().stream().allMatch(FindingType.SETTING::matches)) {
             return Optional.empty();
         }
         if (problem.evidence().stream().allMatch(seen -> seen.details().stream().anyMatch(FindingType.RETRY::matches))

@@ -66,8 +66,7 @@ final class ProblemText {
             }
         }
         List<String> texts = new ArrayList<>(whatHappened(problem));
-        List<String> reasons = reasons(problem);
-        reasons.stream().limit(1).forEach(text -> texts.add("Why: " + text));
+        ProblemWords.why(problem).ifPresent(text -> texts.add("Why: " + text));
         if (problem.remedy().isPresent()) {
             texts.add("Fix: " + problem.remedy().get());
         } else if (changes.isEmpty() && !problem.changes().isEmpty()) {
@@ -76,7 +75,7 @@ final class ProblemText {
         List<String> lines = new ArrayList<>();
         texts.forEach(text -> lines.addAll(Paragraphs.wrap(text)));
         lines.addAll(changes);
-        reasons.stream().skip(1).forEach(text -> lines.addAll(Paragraphs.wrap("Also: " + text)));
+        more(problem).forEach(text -> lines.addAll(Paragraphs.wrap("Also: " + text)));
         ProblemWords.log(problem).ifPresent(log -> lines.add("  " + log));
         return lines;
     }
@@ -91,14 +90,15 @@ final class ProblemText {
                 .toList();
     }
 
-    private List<String> reasons(Problem problem) {
+    private List<String> more(Problem problem) {
         if (!isVerbose) {
-            return ProblemWords.reasons(problem);
+            return ProblemWords.more(problem);
         }
         return Stream.concat(
                         problem.causes().stream(), problem.evidence().stream().flatMap(seen -> seen.details().stream()))
                 .map(Finding::text)
                 .distinct()
+                .skip(Math.min(1, problem.causes().size()))
                 .toList();
     }
 

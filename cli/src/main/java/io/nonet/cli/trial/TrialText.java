@@ -49,8 +49,12 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 headline(hasFailure), Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
         ofNoDisturbance().flatMap(String::lines).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
         SingleText.sentences(tried).forEach(text -> lines.addAll(Paragraphs.wrap(text, 0)));
+        List<String> problems = new ProblemText(shown, isVerbose).lines(result.diagnosis());
+        lines.addAll(problems);
+        if (!outcome.differences().isEmpty() && !problems.isEmpty()) {
+            lines.add("");
+        }
         outcome.differences().forEach(difference -> lines.addAll(Paragraphs.wrap(Words.describe(difference), 0)));
-        lines.addAll(new ProblemText(shown, isVerbose).lines(result.diagnosis()));
         lines.addAll(questions(tried, !isVerbose && hasFailure));
         lines.addAll(
                 isVerbose || tried.isEmpty()

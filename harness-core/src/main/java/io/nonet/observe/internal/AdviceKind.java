@@ -2,7 +2,9 @@ package io.nonet.observe.internal;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** All changes that Nonet advises. Code decides by these, never by the lines of HCL. */
 public enum AdviceKind {
@@ -60,6 +62,11 @@ public enum AdviceKind {
     /** False for the advice of an earlier release, which has no kind. */
     public boolean matches(Advice advice) {
         return advice.edit().filter(edit -> edit.kind().equals(id())).isPresent();
+    }
+
+    /** Empty for the advice of an earlier release. */
+    public static Optional<AdviceKind> of(Advice advice) {
+        return Stream.of(values()).filter(kind -> kind.matches(advice)).findFirst();
     }
 
     public static boolean isAny(Advice advice, Set<AdviceKind> kinds) {

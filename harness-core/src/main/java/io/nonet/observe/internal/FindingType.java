@@ -36,7 +36,7 @@ public enum FindingType {
             Accept.YES,
             "The command of your `--check` failed after the disturbance, or during it when it should have passed."
                     + " The text has its first error. If it only failed briefly during a crash, this is a note.",
-            "Fix what your check has found. If the check itself cannot bear a short outage, let it test"
+            "Fix what your check has found. If the check itself fails in any short outage, let it test"
                     + " `NONET_PHASE` and judge only `after`."),
     DEPENDENCY(
             Gravity.TEMPORARY,
@@ -68,7 +68,7 @@ public enum FindingType {
             Accept.YES,
             "A task did not start again after SIGKILL, so Nomad had to replace the whole instance. A killed"
                     + " program often leaves a lock, a socket or a file with its process id behind.",
-            "Make the program, or its start script, cope with that file."),
+            "Make the program, or its start script, remove stale lock, socket and PID files."),
     HANGS(
             Gravity.LASTING,
             Accept.YES,
@@ -368,13 +368,23 @@ public enum FindingType {
     UNSHARED_DATA(
             Gravity.CAUSE,
             Accept.NO,
-            "Each instance of a store has records of its own, so they end with that instance.",
-            "Run a single instance with a volume, or let the servers replicate and give each a volume. If it is a cache, say so with `--cache SERVICE`."),
+            "Each instance of a store has records of its own. Callers find them only there, and they end with that instance.",
+            "Run a single instance with a volume, keep the data in a shared database, or let the servers replicate and give each a volume. If it is a cache, say so with `--cache SERVICE`."),
     UNSAVED_WRITES(
             Gravity.CAUSE,
             Accept.NO,
             "Acknowledged records were lost, although no file with data was left behind.",
             "Let the program save each record before it acknowledges it, on a disk that is kept. If it is a cache, say so with `--cache SERVICE`."),
+    NOTHING_MOUNTED(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Records were lost, and the job mounts nothing where the image declares its volume.",
+            "Mount a volume there, and let the server save each write. If it is a cache, say so with `--cache SERVICE`."),
+    MOVED_MOUNT(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Data was lost in a release or a rollback, and the two versions mount a volume at different paths.",
+            "Mount the volume at the same path in both versions, or point the program at the new path."),
     VOLUME_USED_TWICE(
             Gravity.CAUSE,
             Accept.NO,
@@ -404,6 +414,11 @@ public enum FindingType {
             Accept.NO,
             "No `check_restart` acted on a task that hung, or no check noticed the hang.",
             "Give the service a `check` that needs an answer (`http`, `grpc` or `script`), and a `check_restart`."),
+    BLIND_CHECK_RESTART(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The group has a `check_restart`, but its check passed while a task hung, or it restarts another task.",
+            "Move the `check_restart` to a check that needs an answer from that task (`http`, `grpc` or `script`)."),
     NOT_PREPARED_AGAIN(
             Gravity.CAUSE,
             Accept.NO,
@@ -418,7 +433,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "The script by which a template tells its task of a change has failed, or could not run.",
-            "Mend the script, or use `change_mode = \"signal\"`. Without `fail_on_error` the task goes on, with its old settings."),
+            "Fix the script, or use `change_mode = \"signal\"`. Without `fail_on_error` the task goes on, with its old settings."),
     STALE_LEASE(
             Gravity.CAUSE,
             Accept.NO,
@@ -454,7 +469,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "The clients give a template only so many retries when Consul, Nomad or Vault does not answer.",
-            "No line of the job file helps, but for removing the template. Set `attempts = 0` for its retries in [the configuration of the clients](reference/topology.md#your-own-agent-configuration)."),
+            "The job file has no setting for this. Set `attempts = 0` for these retries in [the configuration of the clients](reference/topology.md#your-own-agent-configuration)."),
     ONLY_INSTANCE(
             Gravity.CAUSE,
             Accept.NO,
@@ -525,8 +540,12 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "The group stopped answering while a service that it calls was slow or gone.",
-            "Give its calls a shorter time-out than its own callers have. Keep that service out of any health"
-                    + " check."),
+            "Give the group's outgoing calls a shorter time-out than its own callers have. Do not call the dependency from the group's health check."),
+    SETTING(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A setting of the job file, or the default of one that it leaves out, has led to the failure.",
+            "Make the change that the result advises."),
     CUT_OFF(
             Gravity.CAUSE,
             Accept.NO,
@@ -747,6 +766,11 @@ public enum FindingType {
             Accept.NO,
             "Requests or checks failed only because a single instance was down.",
             "If recovery is all that the job needs, say so with [`--recovery`](reference/data.md#recovery-as-the-goal)."),
+    NO_SECOND_INSTANCE(
+            Gravity.DETAIL,
+            Accept.NO,
+            "A single instance was down, and a second might do harm. The text says why.",
+            "Run two only if they may work at the same time, and share their data."),
     RUNS(Gravity.DETAIL, Accept.NO, "The text counts the runs or the launches of a batch job.", "Nothing."),
     KEPT_CONNECTIONS(
             Gravity.DETAIL,
@@ -886,7 +910,7 @@ public enum FindingType {
                             LEFT_OVER,
                             WORK_REPEATED,
                             TEMPLATE_GAVE_UP -> true;
-                    case TEMPLATE_RESTART, ONLY_INSTANCE, TASK_ENDED, NOT_RESTARTED, DATA_STAYS -> false;
+                    case TEMPLATE_RESTART, SETTING, ONLY_INSTANCE, TASK_ENDED, NOT_RESTARTED, DATA_STAYS -> false;
                     default -> gravity == Gravity.CAUSE;
                 };
         return fits ? Optional.of(plain(remedy)) : Optional.empty();

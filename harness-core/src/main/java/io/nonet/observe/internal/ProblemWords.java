@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The sentences in which all outputs tell a problem. The parameter {@code shown} gives the name of a job file for the user. */
 public final class ProblemWords {
@@ -21,14 +22,13 @@ public final class ProblemWords {
     /** The whole problem as plain text, without wrapping. The lines after its heading are indented. */
     public static String text(Problem problem, UnaryOperator<String> shown) {
         List<String> lines = new ArrayList<>(List.of(whatHappened(problem)));
-        List<String> reasons = reasons(problem);
-        reasons.stream().limit(1).forEach(reason -> lines.add("Why: " + reason));
+        why(problem).ifPresent(cause -> lines.add("Why: " + cause));
         problem.remedy().ifPresent(remedy -> lines.add("Fix: " + remedy));
         for (Advice change : problem.changes()) {
             lines.add(heading(change, shown.apply(problem.file())));
             lines.add(lines(change).indent(4).stripTrailing());
         }
-        reasons.stream().skip(1).forEach(reason -> lines.add("Also: " + reason));
+        more(problem).forEach(text -> lines.add("Also: " + text));
         log(problem).ifPresent(lines::add);
         return heading(problem, shown) + "\n"
                 + String.join("\n", lines).indent(2).stripTrailing();
@@ -49,9 +49,18 @@ public final class ProblemWords {
 
     /** Such as {@code Change count in web.nomad:3, group "web": Run two instances.} */
     public static String heading(Advice change, String file) {
-        return "Change " + change.stanza() + " in " + file
+        return "Change " + setting(change) + " in " + file
                 + change.location().map(at -> ":" + at.line()).orElse("")
                 + change.group().map(group -> ", group \"" + group + "\"").orElse("") + ": " + change.why();
+    }
+
+    /** What a change is about. Some names of settings would read as plain words. */
+    public static String setting(Advice change) {
+        return switch (change.stanza()) {
+            case "to", "static" -> "the port";
+            case "update", "restart" -> "the " + change.stanza() + " block";
+            default -> change.stanza();
+        };
     }
 
     /** The lines that follow the heading of a change, which names their group. */
@@ -86,14 +95,21 @@ public final class ProblemWords {
                 seen.downtime().orElse(Duration.ZERO).toMillis() / 1e3);
     }
 
-    /** Its causes. If it has neither a cause nor a change, the notes that may explain it. */
-    public static List<String> reasons(Problem problem) {
-        if (!problem.causes().isEmpty() || !problem.changes().isEmpty()) {
-            return problem.causes().stream().map(Finding::text).distinct().toList();
-        }
-        return problem.evidence().get(0).details().stream()
-                .filter(note -> !FindingType.RETRY.matches(note))
+    /** Its first cause. */
+    public static Optional<String> why(Problem problem) {
+        return problem.causes().stream().map(Finding::text).findFirst();
+    }
+
+    /** Its other causes. If these and its changes leave it unexplained, the notes that may help. */
+    public static List<String> more(Problem problem) {
+        boolean needsNotes =
+                problem.changes().isEmpty() && problem.causes().stream().allMatch(FindingType.ONLY_INSTANCE::matches);
+        Stream<Finding> notes = problem.evidence().get(0).details().stream()
+                .filter(note -> needsNotes && !FindingType.RETRY.matches(note));
+        return Stream.concat(problem.causes().stream(), notes)
                 .map(Finding::text)
+                .distinct()
+                .skip(Math.min(1, problem.causes().size()))
                 .toList();
     }
 

@@ -117,7 +117,7 @@ public record JobFinding(
 
     private String textAndChanges() {
         StringBuilder all = new StringBuilder(text);
-        advice.forEach(change -> all.append("\nChange " + change.stanza() + ": " + change.why() + "\n"
+        advice.forEach(change -> all.append("\nChange " + ProblemWords.setting(change) + ": " + change.why() + "\n"
                 + change.lines().indent(2).stripTrailing()));
         return all.toString();
     }

@@ -91,8 +91,15 @@ public final class TrialSummary {
                 .mapToLong(single -> single.downFor().toNanos())
                 .max()
                 .orElse(0);
-        if (singles.stream().anyMatch(single -> !single.cameBack())) {
-            return "; a single instance did not come back";
+        List<String> fatal = tried.stream()
+                .filter(one -> one.details().stream()
+                        .flatMap(details -> details.singles().stream())
+                        .anyMatch(single -> !single.cameBack()))
+                .map(JobTried::disturbance)
+                .distinct()
+                .toList();
+        if (!fatal.isEmpty()) {
+            return "; a single instance did not recover from " + some(fatal);
         }
         boolean lostData = singles.stream().anyMatch(single -> single.withData().equals(Optional.of(false)));
         return down == 0

@@ -50,7 +50,7 @@ class BadReleasesIT {
             assertThat(ids(one)).as(one.reason()).contains("not-reverted", "failed-requests");
             assertThat(one.backAfter()).isEmpty();
         });
-        assertThat(advised(bare)).contains("canary", "auto_revert", "max_parallel");
+        assertThat(advised(bare)).containsOnly("canary", "auto_revert");
 
         TrialResult careful = again(
                         cluster, updating("gunicorn-sound", "max_parallel = 2", "canary = 1", "auto_revert = true"))

@@ -104,7 +104,11 @@ record ServiceReader(String jobId, String jobName, String group) {
                 check.timeOrZero("Interval"),
                 cycle,
                 type.equals("script") ? toCritical.plus(SCRIPT_DELAY) : toCritical,
-                check.number("CheckRestart/Limit").or(() -> service.number("CheckRestart/Limit")),
+                // A check's block without a limit keeps that of its service.
+                check.number("CheckRestart/Limit")
+                        .filter(limit -> limit > 0)
+                        .or(() -> service.number("CheckRestart/Limit"))
+                        .or(() -> check.number("CheckRestart/Limit")),
                 check.time("CheckRestart/Grace").or(() -> service.time("CheckRestart/Grace")),
                 Hidden.of(new CheckBlock.Request(
                         check.text("Method"),

@@ -76,8 +76,7 @@ final class EarlyNews {
                 continue;
             }
             if (Collections.disjoint(told, marks)) {
-                String why =
-                        ProblemWords.reasons(problem).stream().findFirst().orElse(ProblemWords.whatHappened(problem));
+                String why = ProblemWords.why(problem).orElse(ProblemWords.whatHappened(problem));
                 tell.accept("Found: " + ProblemWords.heading(problem, shown) + "\n" + why);
             }
             told.addAll(marks);

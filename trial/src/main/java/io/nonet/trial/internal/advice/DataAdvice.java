@@ -196,7 +196,9 @@ public final class DataAdvice {
                 AdviceKind.EPHEMERAL_DISK,
                 "Let Nomad copy alloc/data and local to the replacement. It cannot when a client is lost: data that must outlive"
                         + " one belongs on shared storage or in a database.",
-                ServiceAdvice.block("ephemeral_disk", "sticky  = true\nmigrate = true"));
+                ServiceAdvice.block(
+                        "ephemeral_disk",
+                        (group.block().disk().isSticky() ? "" : "sticky  = true\n") + "migrate = true"));
     }
 
     private void stays(boolean isOnClient) {

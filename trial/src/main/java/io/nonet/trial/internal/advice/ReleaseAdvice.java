@@ -90,18 +90,24 @@ public final class ReleaseAdvice {
         if (!seen.hasLostAll() || update.canary().orElse(0) > 0) {
             return;
         }
-        if (atOnce == 0 || (atOnce > 1 && atOnce >= group.count())) {
+        // With 0 there is no deployment, and so no canary.
+        if (atOnce == 0 || (atOnce > 1 && atOnce >= group.count() && !getsCanary(seen))) {
             inUpdate(
                     AdviceKind.MAX_PARALLEL,
                     "Replace one instance at a time. Nomad stopped all of them before it had seen a new one.",
                     "max_parallel = 1");
         }
-        if (seen.mayHaveTwin() && !group.isSystem()) {
+        if (getsCanary(seen)) {
             inUpdate(
                     AdviceKind.CANARY,
                     "Start a canary first. Then Nomad stops no old instance for a version that does not get healthy.",
                     "canary       = 1\nauto_promote = true");
         }
+    }
+
+    /** A canary alone keeps all old instances, so the group then needs nothing else for that, and no shorter deadline. */
+    private boolean getsCanary(Seen seen) {
+        return seen.hasLostAll() && seen.mayHaveTwin() && !group.isSystem() && !group.hasCanary();
     }
 
     private void toGoBack(Seen seen) {
@@ -117,6 +123,7 @@ public final class ReleaseAdvice {
                         .toMinutes()
                 + 1;
         if (seen.hasLostAll()
+                && !getsCanary(seen)
                 && release.outcome() != Outcome.ACCEPTED
                 && release.after().toMinutes() > progressMinutes(healthy)) {
             Advice sooner = ofUpdate(

@@ -1,11 +1,13 @@
 package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.CheckBlock;
+import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -55,25 +57,33 @@ public final class RestartAdvice {
                             AdviceKind.UNLIMITED_RESTARTS,
                             "Let Nomad restart the task for ever, with a short pause when its attempts are used up."
                                     + (group.isSystem() ? " Nothing replaces a failed instance of a system job." : ""),
-                            ServiceAdvice.inTask(
-                                    task,
-                                    ServiceAdvice.block(
-                                            "restart",
-                                            (block.restart().attempts() == 0 ? "attempts = 1\n" : "")
-                                                    + "mode     = \"delay\"\ninterval = \"" + interval.toSeconds()
-                                                    + "s\"")));
+                            ServiceAdvice.inTask(task, restartForEver(block.restart(), interval)));
                     return ServiceAdvice.withValue(advice, List.of(task), interval.toSeconds());
                 });
     }
 
-    /** For the first service of the group, and of each task, that has a check which a hung task fails. */
+    private static String restartForEver(RestartBlock restart, Duration interval) {
+        List<String> lines = new ArrayList<>(restart.attempts() == 0 ? List.of("attempts = 1") : List.of());
+        if (restart.fails()) {
+            lines.add("mode = \"delay\"");
+        }
+        if (!restart.interval().equals(interval)) {
+            lines.add("interval = \"" + interval.toSeconds() + "s\"");
+        }
+        return ServiceAdvice.settings("restart", lines);
+    }
+
+    /** For the first service of the group, and of each task, that has a check which a hung task fails, and no {@code check_restart} that is on. */
     public static List<Advice> checkRestart(Group group) {
         Map<Optional<String>, Advice> byOwner = new LinkedHashMap<>();
         for (ServiceBlock service : group.services()) {
+            if (service.checks().stream()
+                    .anyMatch(check -> check.timeToRestart().isPresent())) {
+                continue;
+            }
             service.checks().stream()
-                    .filter(check -> !check.type().equals("tcp")
-                            && check.timeToRestart().isEmpty()
-                            && !check.interval().isZero())
+                    .filter(check ->
+                            !check.type().equals("tcp") && !check.interval().isZero())
                     .findFirst()
                     .ifPresent(check -> byOwner.putIfAbsent(service.task(), checkRestart(group, service, check)));
         }
@@ -91,6 +101,9 @@ public final class RestartAdvice {
         boolean isShortened = group.count() == 1 && service.task().isEmpty() && ServiceAdvice.mayRunMoreOften(check);
         Duration interval = isShortened ? ServiceAdvice.SHORT_INTERVAL : check.interval();
         long limit = service.task().isPresent() ? USUAL_LIMIT : Math.max(USUAL_LIMIT, restart.dividedBy(interval) + 2);
+        boolean hasGrace = check.restartGrace()
+                .filter(grace -> grace.compareTo(TO_START) >= 0)
+                .isPresent();
         Advice advice = ServiceAdvice.inService(
                 group,
                 service,
@@ -100,7 +113,8 @@ public final class RestartAdvice {
                         + (service.task().isPresent() ? "." : " and the limit."),
                 (isShortened ? ServiceAdvice.withShortInterval(check) + "\n" : "")
                         + ServiceAdvice.block(
-                                "check_restart", "limit = " + limit + "\ngrace = \"" + TO_START.toSeconds() + "s\""));
+                                "check_restart",
+                                "limit = " + limit + (hasGrace ? "" : "\ngrace = \"" + TO_START.toSeconds() + "s\"")));
         return ServiceAdvice.withValue(advice, List.of(service.name()), limit);
     }
 }

@@ -15,6 +15,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What to add to the services of a group, and the blocks around any advice. */
 public final class ServiceAdvice {
@@ -102,6 +103,16 @@ public final class ServiceAdvice {
 
     private static String around(ServiceBlock service, String block) {
         return service.task().map(task -> inTask(task, block)).orElse(block);
+    }
+
+    /** A block with these lines of the form {@code name = value}, aligned as {@code nomad fmt} does it. */
+    public static String settings(String name, List<String> lines) {
+        int width = lines.stream().mapToInt(line -> line.indexOf(" = ")).max().orElse(0);
+        return block(
+                name,
+                lines.stream()
+                        .map(line -> line.replaceFirst(" = ", " ".repeat(width - line.indexOf(" = ")) + " = "))
+                        .collect(Collectors.joining("\n")));
     }
 
     public static Advice inGroup(Group group, AdviceKind kind, String why, String lines) {

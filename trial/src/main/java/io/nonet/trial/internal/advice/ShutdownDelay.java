@@ -96,6 +96,9 @@ public final class ShutdownDelay {
                 group,
                 targets,
                 delay,
-                why + (tasks.isEmpty() ? "" : " A service in a task needs the delay in that task."));
+                why
+                        + (tasks.isEmpty()
+                                ? ""
+                                : " The group's own delay does not cover a service that is inside a task."));
     }
 }

@@ -8,6 +8,7 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Subject;
+import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.round.Findings;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -85,9 +87,8 @@ public final class Diagnoser {
 
     private static Problem problem(List<Occurrence> occurrences) {
         Occurrence worst = occurrences.get(0);
-        // What only adds to the downtime of a single instance stays among the details.
-        List<Finding> causes = worst.severity() == Severity.SINGLE_DOWNTIME ? List.of() : causes(occurrences);
         List<Advice> changes = firstOfEach(occurrences.stream().flatMap(one -> one.advice().stream()), Advice::lines);
+        List<Finding> causes = causes(occurrences, changes);
         // A cause knows the place and the remedy better than a failure.
         List<Finding> findings =
                 Stream.concat(causes.stream(), worst.findings().stream()).toList();
@@ -108,8 +109,36 @@ public final class Diagnoser {
                 needsMoreThan(changes, causes) ? remedy(findings).or(() -> acceptance(worst)) : Optional.empty());
     }
 
+    private static List<Finding> causes(List<Occurrence> occurrences, List<Advice> changes) {
+        if (occurrences.get(0).severity() == Severity.SINGLE_DOWNTIME) {
+            // What only adds to that downtime stays among the details.
+            return List.of(onlyInstance(occurrences, changes));
+        }
+        List<Finding> found = found(occurrences);
+        Optional<String> group = occurrences.get(0).findings().get(0).subject().flatMap(Subject::group);
+        return !found.isEmpty()
+                ? found
+                : changes.stream()
+                        .sorted(Comparator.comparing(change -> !change.group().equals(group)))
+                        .flatMap(change -> SettingCause.of(change).map(cause -> cause.finding(change)).stream())
+                        .limit(1)
+                        .toList();
+    }
+
+    /** With what speaks against a second instance, unless that is advised. */
+    private static Finding onlyInstance(List<Occurrence> occurrences, List<Advice> changes) {
+        Stream<String> against = occurrences.stream()
+                .flatMap(one -> one.result().findings().stream())
+                .filter(FindingType.NO_SECOND_INSTANCE::matches)
+                .map(Finding::text)
+                .limit(changes.stream().anyMatch(AdviceKind.SECOND_INSTANCE::matches) ? 0 : 1);
+        return FindingType.ONLY_INSTANCE.finding(
+                Stream.concat(Stream.of("Nothing answers while Nomad restarts or replaces the only instance."), against)
+                        .collect(Collectors.joining(" ")));
+    }
+
     /** Each in the words of the worst round that has it. The root causes come first. */
-    private static List<Finding> causes(List<Occurrence> occurrences) {
+    private static List<Finding> found(List<Occurrence> occurrences) {
         List<Finding> causes = new ArrayList<>();
         for (Occurrence one : occurrences) {
             causes.addAll(one.causes().stream()

@@ -19,14 +19,16 @@ final class ProblemTitle {
         if (causes.stream().anyMatch(FindingType.STALE_REGISTRATION::matches)) {
             return "keeps a dead instance in Consul: it has no health check";
         }
-        String what = failure(FindingType.of(worst.findings().get(0).id()).orElse(FindingType.NOT_SURVIVED));
+        FindingType failure = FindingType.of(worst.findings().get(0).id()).orElse(FindingType.NOT_SURVIVED);
         String why = causes.stream()
+                // That failure says the same.
+                .filter(one -> failure != FindingType.RECORDS_SPLIT || !FindingType.UNSHARED_DATA.matches(one))
                 .flatMap(one -> FindingType.of(one.id()).map(ProblemTitle::cause).stream())
                 .filter(words -> !words.isEmpty())
                 .findFirst()
                 .map(": "::concat)
                 .orElseGet(() -> changes(changes));
-        return what + why;
+        return failure(failure) + why;
     }
 
     private static String changes(List<Advice> changes) {
@@ -34,10 +36,11 @@ final class ProblemTitle {
             return ": it needs a volume"
                     + (changes.stream().anyMatch(AdviceKind.HOSTNAME::matches) ? " and a fixed hostname" : "");
         }
-        if (changes.stream().anyMatch(AdviceKind.SAVE_FIRST::matches)) {
-            return ": it saves them too late";
-        }
-        return changes.isEmpty() ? "" : "; change " + changes.get(0).stanza();
+        return changes.stream()
+                .flatMap(change -> SettingCause.of(change).stream())
+                .findFirst()
+                .map(cause -> ": " + cause.title())
+                .orElse("");
     }
 
     private static String failure(FindingType type) {
@@ -45,7 +48,7 @@ final class ProblemTitle {
             case FAILED_REQUESTS -> "drops requests";
             case OUTAGE -> "has an outage";
             case CHECK_FAILED -> "fails your check";
-            case DEPENDENCY -> "fails when a dependency does";
+            case DEPENDENCY -> "fails when a dependency fails";
             case NOT_BACK, UNHEALTHY -> "does not recover";
             case RESTART_LOOP -> "is stuck in a restart loop";
             case CANNOT_RESTART -> "cannot restart after a crash";
@@ -59,8 +62,8 @@ final class ProblemTitle {
             case STUCK_UPDATE -> "does not finish its deployment";
             case LEFT_OVER -> "leaves a process or a service behind";
             case TEMPLATE_GAVE_UP -> "is killed when its template runs out of retries";
-            case CHANGED_PORT -> "drops a static port";
-            case REMOVED_SERVICE -> "drops a service";
+            case CHANGED_PORT -> "loses a static port in its new version";
+            case REMOVED_SERVICE -> "loses a service in its new version";
             case BAD_RELEASE_ACCEPTED -> "rolls a broken version out";
             case NOT_REVERTED -> "stays down after a broken deployment";
             case WORK_REPEATED -> "repeats its work";
@@ -88,12 +91,15 @@ final class ProblemTitle {
             case GROUPS_UPDATED_TOGETHER -> "all its groups are updated at once";
             case SPLIT_BRAIN -> "an isolated member accepts writes";
             case UNSHARED_DATA -> "its instances share no data";
+            case NOTHING_MOUNTED -> "nothing is mounted at its image's volume";
+            case MOVED_MOUNT -> "its volume moves to another path";
             case ONE_WRITER -> "it depends on one primary";
             case STALE_REPLICA -> "a replica stops replicating";
             case VOLUME_USED_TWICE -> "two instances use one volume";
-            case NO_QUORUM -> "two members keep no quorum";
+            case NO_QUORUM -> "two members lose their quorum when one is away";
             case OLD_VERSION_BROKEN -> "the new version breaks the old one";
             case CHECK_RESTART -> "check_restart restarts it";
+            case BLIND_CHECK_RESTART -> "its check_restart does not notice that";
             case NOT_PREPARED_AGAIN -> "a restart skips its setup";
             case ENDED_BY_SIGNAL -> "its change_signal kills it";
             case CHANGE_SCRIPT -> "its change_script fails";

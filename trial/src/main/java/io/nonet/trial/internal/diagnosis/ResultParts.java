@@ -27,7 +27,7 @@ final class ResultParts {
             AdviceKind.QUICK_RESCHEDULE,
             AdviceKind.CHECK_INTERVAL);
 
-    private static final Set<AdviceKind> KEEP_DATA = Set.of(
+    static final Set<AdviceKind> KEEP_DATA = Set.of(
             AdviceKind.HOST_VOLUME,
             AdviceKind.ALLOCATION_MOUNT,
             AdviceKind.HOSTNAME,
@@ -36,6 +36,8 @@ final class ResultParts {
     private static final FindingType[] LOSE_DATA = {
         FindingType.DATA_STAYS,
         FindingType.UNSAVED_WRITES,
+        FindingType.NOTHING_MOUNTED,
+        FindingType.MOVED_MOUNT,
         FindingType.UNSHARED_DATA,
         FindingType.SPLIT_BRAIN,
         FindingType.STALE_REPLICA,

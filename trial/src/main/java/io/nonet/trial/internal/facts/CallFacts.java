@@ -40,10 +40,10 @@ public record CallFacts(RoundRecord round, BrokenCalls calls) {
         Conduct first = first();
         List<String> parts = new ArrayList<>();
         String time =
-                caller.median().toMillis() + " ms in place of " + caller.usual().toMillis();
+                caller.median().toMillis() + " ms (usually " + caller.usual().toMillis() + " ms)";
         if (caller.unanswered() > 0) {
-            parts.add("did not answer " + caller.unanswered() + " of " + caller.requests() + " requests, which took "
-                    + time);
+            parts.add("did not answer " + caller.unanswered() + " of " + caller.requests()
+                    + " requests, which ended after " + time);
         } else if (caller.requests() > 0) {
             parts.add("answered all " + caller.requests() + " requests, "
                     + (caller.failed() == 0 ? "" : caller.failed() + " of them with an error, ") + "in " + time);

@@ -151,11 +151,22 @@ public final class GroupFacts implements Located {
 
     /** Whether all that was seen says that the group only answers questions: a twin of one that keeps data or works alone does harm. */
     public boolean mayHaveTwin() {
-        return probes().stream().anyMatch(ServiceProbe::speaksHttp)
-                && services.stream().noneMatch(service -> service.traffic.showsState())
-                && !seen.disks().wroteData()
-                && data.atStop.isEmpty()
-                && !round.checkFailed()
-                && !group.keepsDataOrWorksAlone();
+        return whyNoTwin().isEmpty();
+    }
+
+    /** A clause that speaks against one more instance; empty if {@linkplain #mayHaveTwin nothing does}. */
+    public Optional<String> whyNoTwin() {
+        if (services.stream().anyMatch(service -> service.traffic.showsState())
+                || seen.disks().wroteData()
+                || !data.atStop.isEmpty()) {
+            return Optional.of("it keeps data, which two instances would not share");
+        } else if (group.keepsDataOrWorksAlone()) {
+            return Optional.of("its file gives it storage of its own, or allows only one copy");
+        } else if (probes().stream().noneMatch(ServiceProbe::speaksHttp)) {
+            return Optional.of("it does not answer HTTP, and may be a database or a worker that must run alone");
+        }
+        return round.checkFailed()
+                ? Optional.of("your check has failed, so it may keep state in memory")
+                : Optional.empty();
     }
 }

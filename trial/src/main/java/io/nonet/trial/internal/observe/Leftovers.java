@@ -23,7 +23,7 @@ public final class Leftovers {
     public static Map<TrialJob, List<String>> await(Cluster cluster, TrialJobs jobs, JobWatch watch) {
         Map<TrialJob, List<String>> left = new HashMap<>();
         new Waits(cluster.timeline())
-                .until("nothing is left of ended allocations", Waits.RECOVERY.plus(jobs.killTimeout()), () -> {
+                .until("stopped allocations are cleaned up", Waits.RECOVERY.plus(jobs.killTimeout()), () -> {
                     jobs.all.forEach(job -> left.put(job, find(cluster, job, watch)));
                     return left.values().stream().flatMap(List::stream).findFirst();
                 });

@@ -25,7 +25,7 @@ final class CannotRestart implements Rule<GroupFacts> {
                 if (hasEndedAgain && one.is(EventType.NOT_RESTARTING)) {
                     String text = "After SIGKILL, " + one.subject()
                             + " did not start again, so Nomad had to replace the whole instance."
-                            + " Let it start beside what it has left behind, such as a lock or the file with its process id.";
+                            + " A stale lock or PID file is the usual reason.";
                     report.add(CANNOT_RESTART, text);
                     return;
                 }

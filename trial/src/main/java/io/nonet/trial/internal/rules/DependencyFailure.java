@@ -55,8 +55,7 @@ final class DependencyFailure implements Rule<SightingFacts> {
                             + (group.checks().isEmpty()
                                     ? ". Let it keep running while that is away."
                                     : ". Let its check ask only for the instance itself.")
-                    : "Give the calls of " + group + " to " + service
-                            + " a time-out that, with all retries, is shorter than the "
+                    : "With all retries, " + group + " waits for " + service + " longer than the "
                             + Phrases.seconds(calls.round().limits().requestTimeout())
                             + " that its own callers wait (--request-timeout).";
             report.add(WAITS_FOR_DEPENDENCY, group.origin(), cause);

@@ -25,7 +25,7 @@ final class Hang implements Rule<SightingFacts> {
             report.add(RESTARTS, group.origin(), "Nomad ended " + seen.task() + " after it had " + hung + ".");
         } else if (seen.computed().isPresent()) {
             Duration time = seen.computed().get();
-            String text = "Computed, not waited for: once its grace is over, the check_restart of " + group
+            String text = "Computed from the file: once its grace is over, the check_restart of " + group
                     + " restarts a task that hangs after " + Phrases.time(time);
             if (facts.round().isSingle(group) && facts.round().acceptedLimits().isTooLong(time)) {
                 report.add(group.origin(), Outage.of(text, time, facts.job().limits));
@@ -35,7 +35,10 @@ final class Hang implements Rule<SightingFacts> {
         } else {
             String text = seen.task() + " " + hung + ", and Nomad did not restart it. It hangs until an operator acts";
             report.add(HANGS, group.origin(), text);
-            report.add(UNWATCHED_TASK, group.origin(), why(group, seen));
+            report.add(
+                    isUnwatched(group) ? UNWATCHED_TASK : FindingType.BLIND_CHECK_RESTART,
+                    group.origin(),
+                    why(group, seen));
             if (facts.round().isSingle(group)
                     && isUnwatched(group)
                     && !facts.job().limits.recovery()) {
@@ -65,14 +68,18 @@ final class Hang implements Rule<SightingFacts> {
         if (group.checks().isEmpty()) {
             return "No service of " + group
                     + " has a check, so a task that hangs stays listed, and nothing restarts it.";
+        } else if (isUnwatched(group)
+                && group.checks().stream()
+                        .anyMatch(check -> check.restartLimit().isPresent())) {
+            return "The check_restart of " + group + " is off, since its limit is 0 or not set.";
         } else if (!seen.wasNoticed() && endedBeforeItsChecks(group, seen)) {
             return "No check of " + group + " has a check_restart, and only that restarts a task that hangs.";
         } else if (!seen.wasNoticed()) {
             return "The checks of " + group
-                    + " passed while its task hung, so callers were still sent there. A check of the type tcp does that, since the kernel takes the connection.";
+                    + " passed while its task hung, so callers were still sent there. A check of the type tcp does that, since the kernel still accepts connections.";
         } else if (isUnwatched(group)) {
             return "A check of " + group
-                    + " failed, which only takes the instance off the list. Nomad restarts a task for its check only with a check_restart.";
+                    + " failed, which only marks the instance as unhealthy. Nomad restarts a task for its check only with a check_restart.";
         } else {
             return "A check of " + group + " failed, but not one whose check_restart restarts this task.";
         }

@@ -27,7 +27,7 @@ final class InterruptedStart implements Rule<GroupFacts> {
             boolean interruptsTheStart =
                     wasted.compareTo(delay) > 0 && wasted.plus(check.cycle()).compareTo(down) < 0;
             if (interruptsTheStart && facts.limits.isTooLong(down.plus(wasted))) {
-                String text = "Computed, not waited for: " + facts.group + " was down for " + Phrases.seconds(down)
+                String text = "Computed from the file: " + facts.group + " was down for " + Phrases.seconds(down)
                         + ". In an older allocation its check_restart interrupts that start, and it is down for at least "
                         + Phrases.seconds(down.plus(wasted));
                 report.add(Outage.of(text, down.plus(wasted), facts.limits));

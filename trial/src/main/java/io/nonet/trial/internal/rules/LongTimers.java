@@ -31,8 +31,8 @@ final class LongTimers implements Rule<Downtime> {
         }
         Duration restart = downtime.time(Downtime.Part.RESTART_DELAY);
         if (isLong(restart)) {
-            String why = "Restart the task at once. It waited " + Phrases.seconds(restart)
-                    + ". A task that fails again and again then uses up its attempts sooner.";
+            String why = "Lower the restart delay. The task waited " + Phrases.seconds(restart)
+                    + ". This helps only after a crash, and a task that keeps failing uses up its attempts sooner.";
             for (String task : downtime.restarted()) {
                 report.advise(
                         group,

@@ -20,7 +20,8 @@ final class LostFiles implements Rule<GroupFacts> {
         DataLoss loss = facts.data.files;
         Evidence evidence = facts.data.evidence(facts.round.checkPassed());
         Group group = facts.group;
-        String excuse = "If the job gets it back, show that with --check; if it does not need it, say so with --cache.";
+        String excuse =
+                "If the program restores this data, verify that with --check. If the data is disposable, mark it with --cache.";
         loss.where(Fate.LEFT_BEHIND)
                 .map(files -> "The data of " + group + " was left behind: its replacement started without " + files)
                 .ifPresent(text -> report.add(finding(DATA_LEFT_BEHIND, text, excuse, evidence)));

@@ -14,11 +14,11 @@ final class MissingArtifact implements Rule<SightingFacts> {
         if (facts.sighting() instanceof Sighting.NoArtifact seen) {
             Group group = facts.group(seen.group());
             boolean isSingle = facts.round().isSingle(group);
-            String text = "While the server of an artifact of task " + seen.task() + " is away, no instance of " + group
+            String text = "While the artifact source of task " + seen.task() + " is down, no instance of " + group
                     + " can start. ";
             String rest = isSingle
                     ? "If its only one is replaced meanwhile, it is down for as long."
-                    : "Those that run go on.";
+                    : "Running instances are not affected.";
             report.add(NO_ARTIFACT, group.origin(), text + rest);
             if (!isSingle) {
                 for (Traffic some : facts.round().trafficOf(group)) {

@@ -38,7 +38,7 @@ final class NomadGivesUp implements Rule<SightingFacts> {
 
     private static String ifItFails(String what, Group group, TaskBlock task) {
         long times = (task.restart().attempts() + 1L) * (group.replacements().orElse(0) + 1L);
-        return "Computed, not waited for: if " + what + " " + task.name() + " fails " + times
+        return "Computed from the file: if " + what + " " + task.name() + " fails " + times
                 + " times in a row, Nomad gives";
     }
 
@@ -56,7 +56,7 @@ final class NomadGivesUp implements Rule<SightingFacts> {
     }
 
     private static void forHours(Group group, TaskBlock task, Report report) {
-        String text = "Computed, not waited for: if task " + task.name() + " fails "
+        String text = "Computed from the file: if task " + task.name() + " fails "
                 + (task.restart().attempts() + 1) + " times, an instance of " + group + " stays down for up to "
                 + Phrases.time(task.restart().interval());
         String cause = "With mode = \"delay\", a task that has used up its attempts waits for the end of its interval."

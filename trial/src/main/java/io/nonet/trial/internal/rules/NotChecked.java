@@ -15,8 +15,9 @@ final class NotChecked implements Rule<JobFacts> {
         boolean hasService = job.groups.stream()
                 .flatMap(one -> one.group.services().stream())
                 .anyMatch(ServiceProbe::canAsk);
-        String text = "The job came back, not checked: nothing was asked of it, and nothing checked its work."
-                + " Check it with " + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "") + "--check COMMAND.";
+        String text = "The job is healthy again, but Nonet sent it no request and ran no check, so it may not work."
+                + " Test that with " + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "")
+                + "--check COMMAND.";
         report.leaveOpen(NOT_CHECKED, text);
         // Beside other jobs, interrupted work forbids the yes that their answers would give.
         if (job.round.record.jobs().size() == 1) {

@@ -12,7 +12,7 @@ final class NotRestarted implements Rule<TaskFacts> {
         if (!tasks.injected().contains(EventType.NOT_RESTARTING)) {
             tasks.events().firstNotRestarted().ifPresent(one -> {
                 String text = "Nomad did not restart " + one.subject() + ": " + one.message();
-                report.add(NOT_RESTARTED, tasks.origin(one), text + ". The block restart decides that.");
+                report.add(NOT_RESTARTED, tasks.origin(one), text + ". Its restart block sets these limits.");
             });
         }
     }

@@ -1,25 +1,36 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.internal.AdviceKind;
-import io.nonet.trial.internal.facts.Symptom;
+import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.Group;
+import java.util.ArrayList;
+import java.util.List;
 
-/** An update has stopped old instances too early, and the group cannot have a canary. */
+/** An update has stopped old instances too early, and another instance could have gone on serving. */
 final class ParallelUpdate implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {
         Group group = symptoms.group();
-        boolean helps = group.isSystem()
-                ? group.hasDeployments()
-                : !symptoms.have(Symptom.MAY_HAVE_TWIN) && symptoms.instances() > 1;
+        boolean helps =
+                group.isSystem() ? group.hasDeployments() : symptoms.instances() > 1 && !report.has(NoCanary.class);
         if (symptoms.wasDownInUpdate() && group.block().update().stopsEarly() && helps) {
-            String why = "Replace one instance at a time. Old instances stopped before new ones were healthy.";
-            report.advise(
-                    group,
-                    AdviceKind.SERIAL_UPDATE,
-                    why,
-                    "update {\n  max_parallel = 1\n  health_check = \"checks\"\n}");
+            String why = "Replace one instance at a time, and wait until it is healthy.";
+            report.advise(group, AdviceKind.SERIAL_UPDATE, why, ServiceAdvice.settings("update", oneAtATime(group)));
         }
+    }
+
+    /** The lines of the block {@code update} that a group lacks for that. */
+    static List<String> oneAtATime(Group group) {
+        Strategy update = group.block().update();
+        List<String> lines = new ArrayList<>();
+        if (update.maxParallel().orElse(1) != 1) {
+            lines.add("max_parallel = 1");
+        }
+        if (!update.healthCheck().orElse("checks").equals("checks")) {
+            lines.add("health_check = \"checks\"");
+        }
+        return lines;
     }
 }

@@ -19,7 +19,7 @@ final class RestartPolicy implements Rule<SightingFacts> {
         Group group = facts.group(seen.group());
         RestartBlock restart = group.task(seen.task()).orElseThrow().restart();
         if (!seen.isUsedUp() && !restart.canBeUsedUp()) {
-            String text = "Computed, not waited for: task " + seen.task() + " of " + group
+            String text = "Computed from the file: task " + seen.task() + " of " + group
                     + " hardly uses up its attempts, since Nomad counts anew after " + Phrases.time(restart.interval());
             report.add(RESTARTS, group.origin(), text + ".");
             return;
@@ -28,8 +28,8 @@ final class RestartPolicy implements Rule<SightingFacts> {
                 ? "Nomad replaces its instance. It waits " + Phrases.time(group.rescheduleDelay())
                         + " for that, and by default longer each time"
                 : "it waits for the end of its restart interval of " + Phrases.time(restart.interval());
-        String text = (seen.isUsedUp() ? "" : "Computed, not waited for: ") + "once task " + seen.task() + " of "
-                + group + " has used up its " + Phrases.count(restart.attempts(), "attempt") + ", " + then;
+        String text = (seen.isUsedUp() ? "" : "Computed from the file: ") + "once task " + seen.task() + " of " + group
+                + " has used up its " + Phrases.count(restart.attempts(), "attempt") + ", " + then;
         Duration pause = restart.fails() ? group.rescheduleDelay() : restart.interval();
         if (facts.round().isSingle(group) && facts.job().limits.exceedsMaxOutage(pause)) {
             report.add(group.origin(), Outage.of(text, pause, facts.job().limits));

@@ -128,10 +128,12 @@ public final class Rules {
             new OldPrimaryAddress(),
             new StoppedFirst(),
             new CutOff(),
+            new MovedMount(),
             new NoLastingStorage(),
             // These two hold only if no rule above has found a cause.
             new UnsavedWrites(),
-            new WeakCheck());
+            new WeakCheck(),
+            new NothingMounted());
 
     static final Rule<Symptoms> SETTINGS = all(
             new NoShutdownDelay(),
@@ -164,7 +166,7 @@ public final class Rules {
             new MadeUpValue(),
             ifFailed(new ImagePull()),
             ifFailed(new ClusterTrouble()),
-            ifFailed(new SingleDowntime()),
+            ifFailed(all(new SingleDowntime(), eachGroup(new NoSecondInstance()))),
             ifPassing(new MissingService()),
             ifPassing(all(new WorkNotChecked(), new NotChecked())));
 

@@ -5,6 +5,8 @@ import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Before it has deployments for system jobs, Nomad paces their updates only by the job's own block {@code update}. */
 final class ShortStagger implements Rule.OfSettings<Symptoms> {
@@ -23,8 +25,12 @@ final class ShortStagger implements Rule.OfSettings<Symptoms> {
                             ? "Wait longer between two clients. Nomad stopped the next instance before the last was healthy."
                             : "Update one client at a time. Nomad stopped several instances at once.")
                     + " In a system job, the block works only outside the groups.";
-            String lines = "update {\n  max_parallel = 1\n  stagger      = \"30s\"\n}";
-            report.advise(ServiceAdvice.inJob(group, AdviceKind.SERIAL_UPDATE, why, lines));
+            List<String> lines = new ArrayList<>(isOneAtATime ? List.of() : List.of("max_parallel = 1"));
+            if (group.jobUpdate().stagger().orElse(Duration.ZERO).compareTo(DEFAULT) < 0) {
+                lines.add("stagger = \"" + DEFAULT.toSeconds() + "s\"");
+            }
+            report.advise(
+                    ServiceAdvice.inJob(group, AdviceKind.SERIAL_UPDATE, why, ServiceAdvice.settings("update", lines)));
         }
     }
 }

@@ -25,7 +25,7 @@ final class SpareClient implements Rule<GroupFacts> {
         if (group.isSystem() || !needsOwnClient || clients <= group.count()) {
             return;
         }
-        String text = "This pass rests on a spare client, since each instance of " + group
+        String text = "The job passed only because a client was free: each instance of " + group
                 + " needs a client of its own. With only " + Phrases.count(group.count(), "client") + ", ";
         if (facts.impact.has(Trait.UPDATES) && group.hasCanary()) {
             report.add(SPARE_CLIENT, text + "its canary finds no room, and the update hangs.");

@@ -16,9 +16,10 @@ final class StuckDrain implements Rule<SightingFacts> {
         Group group = facts.group(seen.group());
         String why;
         if (seen.noRoom().isPresent()) {
-            why = "Nomad moves the next instance only when the last replacement is healthy, and cannot place that: "
-                    + seen.noRoom().get()
-                    + ". Leave room for one client's instances: lower the count, or relax what rules out the others.";
+            why =
+                    "Nomad moves the next instance once the previous replacement is healthy, but cannot place that replacement: "
+                            + seen.noRoom().get()
+                            + ". Leave room to drain one client: lower the count, or relax the constraints.";
         } else if (group.neverMigrates()) {
             why = "Its block migrate has max_parallel = 0; set it to 1.";
         } else {

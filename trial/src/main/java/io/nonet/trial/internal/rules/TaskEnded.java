@@ -16,7 +16,7 @@ final class TaskEnded implements Rule<TaskFacts> {
         }
         tasks.events().firstFailure().ifPresent(one -> {
             String what = one.is(EventType.EXIT)
-                    ? "Without being told to, " + one.subject() + " ended"
+                    ? "The program in " + one.subject() + " exited by itself"
                     : "Nomad could not run " + one.subject();
             List<String> lines = tasks.output();
             String last = lines.isEmpty() ? "" : "; its last output: " + Phrases.quote(lines.get(lines.size() - 1));

@@ -15,10 +15,12 @@ final class TemplateGaveUp implements Rule<SightingFacts> {
         }
         if (!seen.killed().isEmpty()) {
             String text = "Nomad killed " + Phrases.some(seen.killed())
-                    + ", since a template had used up its retries, and no replacement starts without " + seen.system();
-            String cause = "The clients let a template ask " + seen.system()
-                    + " only so often, by default for about 5 min. They retry for ever with client { template { "
-                    + seen.system().toLowerCase(Locale.ROOT) + "_retry { attempts = 0 } } } in their configuration.";
+                    + ", since a template had used up its retries, and no replacement starts while " + seen.system()
+                    + (seen.system().equals("Nomad") ? "'s servers are" : " is") + " down";
+            String cause = "By default a template retries " + seen.system()
+                    + " for about 5 min. To retry for ever, set client { template { "
+                    + seen.system().toLowerCase(Locale.ROOT)
+                    + "_retry { attempts = 0 } } } in the clients' configuration.";
             report.add(FindingType.TEMPLATE_GAVE_UP, text + ".");
             report.add(FindingType.LIMITED_RETRIES, cause);
         } else if (seen.hasRetriesLeft()) {

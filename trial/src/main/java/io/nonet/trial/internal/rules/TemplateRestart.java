@@ -37,7 +37,7 @@ final class TemplateRestart implements Rule<TaskFacts> {
         Consumer<String> found = text -> report.add(FindingType.TEMPLATE_RESTART, task.origin(), text);
         found.accept("A template restarted task %s in %s of %s, since its text had changed. Nomad does that in all"
                         .formatted(task.name(), Phrases.count(instances, "instance"), group)
-                + " instances at once, but for the template's splay, and leaves them listed as healthy.");
+                + " instances at once, apart from the template's splay, and callers still see them as healthy.");
         for (TemplateBlock template : task.templates().stream()
                 .filter(one -> one.changeMode().equals("restart"))
                 .toList()) {

@@ -15,7 +15,7 @@ final class UnmountedVolume implements Rule<GroupFacts> {
         if (data.mayHaveState() && isOpen && !data.unnamedVolumes.isEmpty()) {
             String text = "An image of " + facts.group + " declares a volume at " + Phrases.some(data.unnamedVolumes)
                     + ", and the job mounts nothing there. Each new container starts without what the last one kept in"
-                    + " it. Mount a volume, or say with --cache that it may be lost.";
+                    + " it. Mount a volume, or mark the data as disposable with --cache.";
             report.add(UNMOUNTED_VOLUME, text);
         }
     }

@@ -9,7 +9,7 @@ import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import java.util.List;
 
-/** Records were lost with an instance, since the others had no copy. */
+/** Records are only in the instance that got them, and are lost with it. */
 final class UnsharedData implements Rule.OfStore<StoreFacts> {
     @Override
     public void check(StoreFacts store, Report report) {
@@ -18,14 +18,15 @@ final class UnsharedData implements Rule.OfStore<StoreFacts> {
         boolean mayReplicate = writes.hasOneWriter()
                 || owner.impact.has(Trait.CUTS_PEERS)
                 || owner.round.record.members().hasPeers(owner.group);
-        if (mayReplicate || !store.hasLostRecords() || writes.lost() == 0 || writes.notEverywhere() == 0) {
+        if (mayReplicate || !store.hasLostRecords() || writes.notEverywhere() == 0) {
             return;
         }
         List<String> unmounted = owner.data.unnamedVolumes;
         report.add(
                 UNSHARED_DATA,
                 "The instances of service " + store.name() + " share no data: " + writes.notEverywhere()
-                        + " of the records that are left are only in some of them."
+                        + (writes.lost() == 0 ? " records" : " of the records that are left")
+                        + " are only in some of them."
                         + (unmounted.isEmpty()
                                 ? ""
                                 : " Nothing is mounted at " + Phrases.some(unmounted)

@@ -13,7 +13,7 @@ final class WritesAtStop implements Rule<GroupFacts> {
         GroupData data = facts.data;
         if (data.mayHaveState() && !data.atStop.isEmpty() && !data.isKept().orElse(false)) {
             String text = "When it is told to stop, " + facts.group + " writes " + Phrases.some(data.atStop)
-                    + ". So it may keep state in its memory, which a crash loses and a second instance does not share.";
+                    + ". That suggests state in memory, which a crash loses and a second instance does not share.";
             report.add(WRITES_AT_STOP, text);
         }
     }

@@ -16,7 +16,7 @@ final class YoungAllocation implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
         stillInGrace(facts).findFirst().ifPresent(check -> {
-            String text = "This pass rests on a young allocation. " + grace(facts, check);
+            String text = "The job might fail this later, when its allocation is older. " + grace(facts, check);
             report.add(YOUNG_ALLOCATION, check.origin(), text);
         });
     }

@@ -134,7 +134,7 @@ class DiagnoserTest {
         Problem problem = problems(failed("one", OUTAGE, OF_A_SINGLE, early)).get(0);
 
         assertThat(problem.severity()).isEqualTo(severity);
-        assertThat(problem.causes()).hasSize(causes);
+        assertThat(problem.causes()).filteredOn(early::equals).hasSize(causes);
     }
 
     @Test

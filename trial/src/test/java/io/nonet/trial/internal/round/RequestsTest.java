@@ -50,7 +50,8 @@ class RequestsTest {
         Requests down = requests(i -> i > PER_SECOND && i < 11 * PER_SECOND);
 
         assertThat(down.outage()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(ids(down, Kind.CRASH, 1, Limits.DEFAULT)).containsExactly("outage", "single-downtime");
+        assertThat(ids(down, Kind.CRASH, 1, Limits.DEFAULT))
+                .containsExactly("outage", "single-downtime", "no-second-instance");
         assertThat(ids(down, Kind.GRACEFUL, 1, A_MINUTE)).isEmpty();
         assertThat(ids(down, Kind.GRACEFUL, 2, A_MINUTE)).containsExactly("failed-requests");
     }
@@ -60,7 +61,7 @@ class RequestsTest {
         Limits patient = Limits.DEFAULT.withRequestTimeout(Duration.ofSeconds(30));
 
         assertThat(ids(requests(i -> i < 10 * PER_SECOND), Kind.CRASH, 1, patient))
-                .containsExactly("outage", "single-downtime");
+                .containsExactly("outage", "single-downtime", "no-second-instance");
     }
 
     @Test

@@ -9,6 +9,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.AdviceKind;
+import io.nonet.observe.internal.ProblemWords;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
 import io.nonet.trial.internal.round.Disk;
@@ -47,6 +49,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each rule has two rounds that differ in one fact. Among all other rules, it fires in one and stays silent in the other. */
@@ -205,6 +208,17 @@ class RulesTest {
         EXAMPLES.put(UnsharedData.class, on -> drain().lostWrites(5).with(Flag.RECORDS_SPLIT, on));
         EXAMPLES.put(UnsavedWrites.class, on -> crash().lostWrites(5)
                 .disks(on ? declaring(Set.of()) : TestingRound.NO_FILES));
+        EXAMPLES.put(NothingMounted.class, on -> crash().lostWrites(5)
+                .events(KILL + ", t Started")
+                .disks(declaring(on ? Set.of("/data") : Set.of())));
+        EXAMPLES.put(MovedMount.class, on -> new ExampleRound(Kind.GRACEFUL, Trait.UPDATES, Trait.CHANGES_FILE)
+                .lostWrites(5)
+                .disks(replaced(
+                        TestingDisks.volume("old", "/db/wal a"),
+                        TestingDisks.volume("new", (on ? "/data" : "/db") + "/wal a"))));
+        EXAMPLES.put(
+                NoSecondInstance.class,
+                on -> crash().job("service", 1).failing(1, 9).group(on ? STICKY : WEB));
         EXAMPLES.put(WeakCheck.class, on -> update().check(".x", ".")
                 .events("t Killing", "t Started", on ? "t Started" : "t Terminated=1"));
         EXAMPLES.put(YoungAllocation.class, on -> young(on ? 300 : 1));
@@ -318,6 +332,39 @@ class RulesTest {
     void onlyTheOldFileGetsNoAdvice() {
         assertThat(rollback().failing(3, 4).verdict().advice()).isEmpty();
         assertThat(update().failing(3, 4).verdict().advice()).isNotEmpty();
+    }
+
+    @Test
+    void twoInstancesThatAreUpdatedTogetherGetOneLine() {
+        JobTried result = update().group(DELAY + ",'Update':{'MaxParallel':2}")
+                .failing(3, 6)
+                .with(Flag.DOWN)
+                .verdict();
+
+        assertThat(result.advice()).map(ProblemWords::lines).containsExactly("update {\n  max_parallel = 1\n}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            ""                          | ""                          | unwatched-task      | 1
+            ""                          | 'CheckRestart':{'Limit':0}, | unwatched-task      | 1
+            ""                          | 'CheckRestart':{'Limit':3}, | blind-check-restart | 0
+            'CheckRestart':{'Limit':3}, | ""                          | blind-check-restart | 0
+            'CheckRestart':{'Limit':3}, | 'CheckRestart':{'Limit':0}, | blind-check-restart | 0
+            """)
+    void aHangGetsACheckRestartOnlyIfNoneIsOn(String ofService, String ofCheck, String cause, int changes) {
+        String service = WEB.replace("'Checks'", ofService + "'Checks'")
+                .replace(
+                        "{'Type':'http'}",
+                        "{" + ofCheck + "'Type':'http','Interval':1000000000},{'Type':'http','Interval':1000000000}");
+        JobTried result = crash().group(service)
+                .saw(new Hung("g", "t", SECOND, true, false, Optional.empty()))
+                .verdict();
+
+        assertThat(result.findings()).map(Finding::id).contains(cause);
+        assertThat(result.advice())
+                .filteredOn(AdviceKind.CHECK_RESTART::matches)
+                .hasSize(changes);
     }
 
     @Test

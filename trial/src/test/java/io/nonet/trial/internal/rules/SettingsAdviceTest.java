@@ -253,7 +253,7 @@ class SettingsAdviceTest {
     }
 
     @Test
-    void advisesChecksAndNoStaggerOnceSystemJobsHaveDeployments() {
+    void advisesTheGroupAndNoStaggerOnceSystemJobsHaveDeployments() {
         Seen symptoms = new Seen(impact(Disturbance.ROLLING_UPDATE), 9, true, true, 3, false, Optional.empty(), true);
         JobSpec oneByOne = job("'ShutdownDelay':1," + CHECKED).with(json -> json.put("Type", "system"));
         JobSpec allAtOnce =
@@ -268,7 +268,7 @@ class SettingsAdviceTest {
                 .singleElement()
                 .extracting(Advice::lines)
                 .asString()
-                .contains("group \"g\"", "health_check")
+                .contains("group \"g\"", "max_parallel")
                 .doesNotContain("stagger", "canary");
         assertThat(of(symptoms, oneByOne, "1.11.0")).as("the default block").isEmpty();
     }

@@ -1,0 +1,47 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Trait;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Data was lost when a version took over that mounts a volume at another path. */
+final class MovedMount implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        if (!facts.impact.has(Trait.CHANGES_FILE) || !facts.data.isKept().equals(Optional.of(false))) {
+            return;
+        }
+        for (DiskRecord.Change change : facts.seen.disks().changes()) {
+            Map<String, TreeSet<String>> after = foldersByVolume(change.after());
+            foldersByVolume(change.before()).forEach((volume, before) -> {
+                TreeSet<String> now = after.getOrDefault(volume, before);
+                if (Collections.disjoint(before, now)) {
+                    report.add(
+                            FindingType.MOVED_MOUNT,
+                            "A volume of " + facts.group + " was mounted at " + before.first()
+                                    + ", and the version that took over mounts it at " + now.first() + ".");
+                }
+            });
+        }
+    }
+
+    private static Map<String, TreeSet<String>> foldersByVolume(List<Disk> disks) {
+        return disks.stream()
+                .flatMap(disk -> disk.files().values().stream())
+                .filter(file ->
+                        file.place() == Disk.Place.VOLUME && !file.folder().isEmpty())
+                .collect(Collectors.groupingBy(
+                        Disk.File::storage,
+                        TreeMap::new,
+                        Collectors.mapping(Disk.File::folder, Collectors.toCollection(TreeSet::new))));
+    }
+}

@@ -1,0 +1,31 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.facts.StoreFacts;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Trait;
+import java.util.List;
+
+/**
+ * A group that has lost records mounts nothing at a volume of its image. It follows the other causes of a loss in {@link Rules}, since some of
+ * them tell that already.
+ */
+final class NothingMounted implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        List<String> paths = facts.data.unnamedVolumes;
+        boolean hasLostSome = StoreFacts.of(facts).stream()
+                .anyMatch(store -> store.hasLostRecords() && store.writes().lost() > 0);
+        boolean gotNewContainer = facts.events.have(EventType.STARTED) && !facts.impact.has(Trait.CUTS_PEERS);
+        boolean isTold =
+                report.has(UnsharedData.class) || report.has(NoLastingStorage.class) || report.has(MovedMount.class);
+        if (hasLostSome && gotNewContainer && !paths.isEmpty() && !isTold) {
+            report.add(
+                    FindingType.NOTHING_MOUNTED,
+                    "An image of " + facts.group + " declares a volume at " + Phrases.some(paths)
+                            + ". Nothing is mounted there, so each new container starts empty.");
+        }
+    }
+}
