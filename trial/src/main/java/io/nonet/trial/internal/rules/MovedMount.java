@@ -4,11 +4,13 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Trait;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,20 +23,20 @@ final class MovedMount implements Rule<GroupFacts> {
             return;
         }
         for (DiskRecord.Change change : facts.seen.disks().changes()) {
-            Map<String, TreeSet<String>> after = foldersByVolume(change.after());
+            Map<String, Set<String>> after = foldersByVolume(change.after());
             foldersByVolume(change.before()).forEach((volume, before) -> {
-                TreeSet<String> now = after.getOrDefault(volume, before);
+                Set<String> now = after.getOrDefault(volume, before);
                 if (Collections.disjoint(before, now)) {
                     report.add(
                             FindingType.MOVED_MOUNT,
-                            "A volume of " + facts.group + " was mounted at " + before.first()
-                                    + ", and the version that took over mounts it at " + now.first() + ".");
+                            "A volume of " + facts.group + " was mounted at " + Phrases.some(before)
+                                    + ", and the version that took over mounts it at " + Phrases.some(now) + ".");
                 }
             });
         }
     }
 
-    private static Map<String, TreeSet<String>> foldersByVolume(List<Disk> disks) {
+    private static Map<String, Set<String>> foldersByVolume(List<Disk> disks) {
         return disks.stream()
                 .flatMap(disk -> disk.files().values().stream())
                 .filter(file ->
@@ -42,6 +44,7 @@ final class MovedMount implements Rule<GroupFacts> {
                 .collect(Collectors.groupingBy(
                         Disk.File::storage,
                         TreeMap::new,
-                        Collectors.mapping(Disk.File::folder, Collectors.toCollection(TreeSet::new))));
+                        Collectors.mapping(
+                                Disk.File::folder, Collectors.<String, Set<String>>toCollection(TreeSet::new))));
     }
 }
