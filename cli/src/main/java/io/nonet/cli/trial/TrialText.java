@@ -103,7 +103,11 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 .forEach(note -> notes.putIfAbsent(
                         List.of(Survival.job(one), note.id(), note.location()),
                         "Note (" + subject(one, tried) + one.disturbance() + "): " + note.text())));
-        texts.addAll(notes.values());
+        // One note may only add to another.
+        notes.values().stream()
+                .filter(note ->
+                        notes.values().stream().noneMatch(other -> !other.equals(note) && other.startsWith(note)))
+                .forEach(texts::add);
         outcome.result().substitutes().madeUp().forEach(text -> texts.add("Made up: " + text));
         if (hasNoProblem) {
             if (!Survival.asked(tried).isEmpty()) {
