@@ -51,7 +51,7 @@
         <!-- If true, skips the static checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -Dchecks turns them on. -->
         <skipChecks>true</skipChecks>
         <!-- The unit tests that only a change of Nonet can break, and that are slow. They run with -Dchecks, -Pall or -Dtest. -->
-        <contributorTests>ArchitectureTest, *ScriptTest, Released*Test, FaultMatrixTest, GapsTest, SshMachineTest, LayoutSchedulesTest, ScheduleGeneratorTest, CloudCommandsTest, OneDiagnosisTest</contributorTests>
+        <contributorTests>ArchitectureTest, *ScriptTest, Released*Test, FaultMatrixTest, GapsTest, SshMachineTest, LayoutSchedulesTest, ScheduleGeneratorTest, CloudCommandsTest, OneDiagnosisTest, SavedDiagnosesTest</contributorTests>
         <leftOutTests>${contributorTests}</leftOutTests>
         <!-- What tests print goes into target/surefire-reports and target/failsafe-reports. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -61,8 +61,9 @@
         <withoutDocker>To run all tests that need no Docker: ./mvnw verify -DskipScenarios</withoutDocker>
         <!-- If true, skips the tests on containers that stand in for droplets. -->
         <skipDropletContainers>${skipScenarios}</skipDropletContainers>
-        <!-- The classes that are tested on real clusters and containers. These are the first tier; the profile "all" has all. -->
-        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, TrySmokeIT</clusterTests>
+        <!-- What is tested on real clusters and containers. This is the first tier, which leaves out the slowest variants of each scenario;
+             the profile "all" has all. Scripts read it from one line. -->
+        <clusterTests>LeaderElectionScenario, NodeDrainScenario#aServiceMovesOneByOneAndNoRequestFails+aForcedDrainStopsAllAtOnceAndAllComesBack+workThatWasBegunIsFinishedBeforeTheDeadline, RollingUpdateScenario#aNewVersionTakesOverOneByOne+aBadVersionIsRevertedToTheLastGoodOne+aCanaryIsTriedOutUntilItIsPromoted, BatchScenario#eachUnitOfABatchJobRunsOnce+aTaskThatFailsTwiceIsRetriedUntilItSucceeds+aParameterizedJobRunsOnceForEachDispatchAndSeesWhatItWasSent+aSysbatchJobRunsOnceOnEachClient, PartitionScenario#consulsLeaderInABlackHole+consulsFollowerInABlackHole+nomadsLeaderRefused+nomadsLeaderInABlackHole, TrySmokeIT</clusterTests>
         <!-- If true, a module fails if none of its tests on containers has run. -->
         <allClusterTests>false</allClusterTests>
         <!-- False in the module that runs the scenarios, which makes their reports afterwards. -->

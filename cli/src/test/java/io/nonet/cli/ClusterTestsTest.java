@@ -22,11 +22,16 @@ class ClusterTestsTest {
                 .flatMap(list -> Stream.of(list.group(1).split(", ", -1)))
                 .toList();
 
-        assertThat(named)
-                .isNotEmpty()
-                .isSubsetOf(classes().stream()
-                        .map(name -> name.replaceFirst(".*\\.", ""))
-                        .toList());
+        List<String> files = List.copyOf(TestSources.onContainers());
+        assertThat(named).isNotEmpty().allSatisfy(name -> {
+            List<String> parts = List.of(name.split("[#+]", -1));
+            assertThat(files)
+                    .filteredOn(file -> file.endsWith("/" + parts.get(0) + ".java"))
+                    .singleElement()
+                    .satisfies(file -> parts.stream().skip(1).forEach(method -> assertThat(ROOT.resolve(file))
+                            .content()
+                            .contains(" void " + method + "(")));
+        });
     }
 
     @Test
