@@ -47,6 +47,11 @@ public final class ApiException extends ClientException {
         return isNoLeader() || (status == 500 && UNSERVED.matcher(body.strip()).find());
     }
 
+    /** Whether the agent refused the content of the call. Nomad answers 500 to some invalid jobs, and 400 to others. */
+    public boolean isRefused() {
+        return status == 400 || (status == 500 && !isUnserved());
+    }
+
     private static String excerpt(String body) {
         String text = body.strip();
         if (text.isEmpty()) {

@@ -322,8 +322,7 @@ public record JobFile(
         try {
             return call.get();
         } catch (ApiException e) {
-            boolean isRefused = e.status() == 400 || (e.status() == 500 && !e.isUnserved());
-            throw isRefused ? new JobFileException(withFileName(e), e) : e;
+            throw e.isRefused() ? new JobFileException(withFileName(e), e) : e;
         }
     }
 

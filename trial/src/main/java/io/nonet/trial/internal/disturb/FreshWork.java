@@ -51,7 +51,7 @@ record FreshWork(Cluster cluster, Topology next, List<AdaptedJob> all) {
             try {
                 update = JobUpdate.ofMeta(stage, job);
             } catch (ApiException e) {
-                if (e.status() != 400 && (e.status() != 500 || e.isUnserved())) {
+                if (!e.isRefused()) {
                     throw e;
                 }
                 return Optional.of("Nomad refuses job " + job.id() + ": "
