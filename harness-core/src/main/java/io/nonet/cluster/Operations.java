@@ -361,7 +361,7 @@ public final class Operations {
         if (cluster.directory().activeFaults().isEmpty()) {
             return system.selfDeclaredLeader().isPresent();
         }
-        return system.isLeaderKnown() && Quorum.of(cluster, system).holds();
+        return system.isLeaderKnown() && Quorum.lasts(cluster, system);
     }
 
     private Duration forAVote(AgentSystem system) {

@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
+import io.nonet.client.Member;
 import io.nonet.client.RaftServer;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -35,13 +36,44 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
     }
 
     static Quorum of(Cluster cluster, AgentSystem system) {
-
         List<RecordedFault> faults = cluster.directory().readFaults();
         // An agent whose disk fails still answers.
         List<NodeSpec> sound = system.servers().stream()
                 .filter(server -> faults.stream().noneMatch(fault -> fault.breaks(server, system.service())))
                 .toList();
         return measure(cluster, system, sound, voters(system, system.selfDeclaredLeader()));
+    }
+
+    /**
+     * Whether a leader can stay one. Raft takes a wiped server for the voter that had its address, and may elect a leader with its vote.
+     * That leader then removes the old id, and steps down unless the others have a quorum.
+     */
+    static boolean lasts(Cluster cluster, AgentSystem system) {
+        // First, since an old id may be removed during the measurement.
+        List<RaftServer> peers = system.selfDeclaredLeader()
+                .map(leader -> peersKnownTo(system, leader))
+                .orElse(List.of());
+        Quorum quorum = of(cluster, system);
+        if (!quorum.holds()) {
+            return false;
+        }
+        Map<RaftServer, Optional<String>> wiped = Parallel.byItem(peers, peer -> system.serverAt(peer.address())
+                .filter(server -> quorum.reached.containsKey(server.name()))
+                .filter(server -> hasAnotherId(
+                        peer, server.name(), ask(() -> system.members(server, system.shortLimit(server)), List.of())))
+                .map(NodeSpec::name));
+        return quorum.holdsWithout(
+                wiped.values().stream().flatMap(Optional::stream).collect(Collectors.toSet()));
+    }
+
+    /** @param members as that server knows them, since others learn its new id later */
+    static boolean hasAnotherId(RaftServer peer, String server, List<Member> members) {
+        // Before Raft protocol 3, the address serves as the id.
+        return !peer.id().equals(peer.address())
+                && members.stream()
+                        .filter(member -> member.name().equals(server))
+                        .anyMatch(member ->
+                                !member.tags().getOrDefault("id", peer.id()).equals(peer.id()));
     }
 
     /** A leader steps down when it loses its quorum, so the links matter only without one. */
@@ -131,11 +163,15 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
     }
 
     private static List<String> votersKnownTo(AgentSystem system, NodeSpec server) {
-        return ask(() -> system.configuration(server).servers(), List.<RaftServer>of()).stream()
+        return peersKnownTo(system, server).stream()
                 .filter(RaftServer::voter)
                 .map(peer -> system.serverAt(peer.address()).map(NodeSpec::name).orElse(peer.address()))
                 .sorted()
                 .toList();
+    }
+
+    private static List<RaftServer> peersKnownTo(AgentSystem system, NodeSpec server) {
+        return ask(() -> system.configuration(server).servers(), List.of());
     }
 
     private static <T> T ask(Supplier<T> call, T ifItFails) {
@@ -166,7 +202,13 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
     }
 
     boolean holds() {
-        return together(voters, Set.of()) > voters.size() / 2;
+        return holdsWithout(Set.of());
+    }
+
+    /** Whether it holds once these servers have lost their votes. */
+    boolean holdsWithout(Set<String> removed) {
+        List<String> left = without(voters, removed);
+        return together(left, Set.of()) > left.size() / 2;
     }
 
     /** Whether all servers work, and have votes. */

@@ -2,6 +2,9 @@ package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.client.Member;
+import io.nonet.client.MemberStatus;
+import io.nonet.client.RaftServer;
 import io.nonet.cluster.Quorum.Absence;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,6 +77,39 @@ class QuorumTest {
         } else {
             assertThat(loss).as(name).get().asString().endsWith(named);
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                          | voters | together | wiped | holds
+            one is wiped beside a dead one  | abc    | ac       | c     | false
+            the dead one has lost its vote  | ac     | ac       | c     | true
+            one is wiped, and the rest work | abc    | abc      | c     | true
+            five have two dead ones         | abcde  | abc      | c     | false
+            """)
+    void aLeaderStaysOnlyIfItDoesNotNeedAWipedServer(
+            String name, String voters, String together, String wiped, boolean holds) {
+        Quorum quorum = quorum("abcde", voters, together);
+
+        assertThat(quorum.holds()).isTrue();
+        assertThat(quorum.holdsWithout(Set.copyOf(letters(wiped)))).as(name).isEqualTo(holds);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                   | id in Raft    | own id | is wiped
+            it was wiped             | old           | new    | true
+            it was restarted         | old           | old    | false
+            Raft protocol 2          | 10.0.0.3:4647 | new    | false
+            it does not tell its id  | old           |        | false
+            """)
+    void knowsAWipedServerByItsOwnId(String name, String inRaft, @Nullable String own, boolean isWiped) {
+        RaftServer peer = new RaftServer(inRaft, "c.global", "10.0.0.3:4647", false, true);
+        List<Member> members = List.of(
+                new Member("a", "10.0.0.1", 4648, Map.of("id", "of a"), MemberStatus.ALIVE),
+                new Member("c", "10.0.0.3", 4648, own == null ? Map.of() : Map.of("id", own), MemberStatus.ALIVE));
+
+        assertThat(Quorum.hasAnotherId(peer, "c", members)).as(name).isEqualTo(isWiped);
     }
 
     private static Quorum quorum(String servers, String voters, String together) {
