@@ -120,8 +120,17 @@ class OperationsIT {
         ok("rotate ca");
         ok("status");
 
+        // A system survives the wipe if it drops the dead server first. Consul is to do that, and Nomad is not.
+        on("node-0", "nomad operator autopilot set-config -cleanup-dead-servers=false");
         ok("kill node-1 machine");
-        assertThat(nonet(ExitCode.FAILED, "node wipe node-2 --force")).contains("no leader");
+        // Without gossip, a leader that the wiped server has elected does not learn its new id, and stays to be seen.
+        on("node-0", """
+                for protocol in tcp udp; do
+                  for chain in INPUT OUTPUT; do iptables -I $chain -p $protocol --dport 4648 -j DROP || exit; done
+                done
+                timeout 90 sh -c 'until [ $(consul operator raft list-peers -stale | grep -c node-) = 2 ]; do sleep 0.5; done'
+                """);
+        assertThat(nonet(ExitCode.FAILED, "node wipe node-2 --force")).contains("Nomad has no leader");
     }
 
     @Test
