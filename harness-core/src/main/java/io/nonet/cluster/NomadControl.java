@@ -28,6 +28,8 @@ import java.util.regex.Pattern;
 
 /** Nomad in a running cluster. */
 record NomadControl(Cluster cluster) implements AgentControl {
+    private static final String CATALOG = "Consul's catalog, service ";
+
     @Override
     public List<NodeSpec> gossiping() {
         return cluster.topology().nomadServers();
@@ -129,6 +131,11 @@ record NomadControl(Cluster cluster) implements AgentControl {
         return problem.contains(": expected ready and eligible, found ready and ");
     }
 
+    /** Whether a problem is only that Consul's catalog differs from what the agents have registered. */
+    static boolean isOfCatalog(String problem) {
+        return problem.startsWith(CATALOG);
+    }
+
     /**
      * What is wrong with a client's registration in Nomad, and what to do. Registrations that are down beside another are normal.
      *
@@ -188,7 +195,8 @@ record NomadControl(Cluster cluster) implements AgentControl {
                 .collect(toCollection(TreeSet::new));
         return found.equals(expected)
                 ? List.of()
-                : List.of("Consul's catalog, service " + service + ": expected " + expected + ", found " + found);
+                : List.of(CATALOG + service + ": expected " + expected + ", found " + found
+                        + "; agents sync it every 1 to 2 min");
     }
 
     @Override

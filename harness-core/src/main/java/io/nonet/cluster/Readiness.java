@@ -159,7 +159,8 @@ public final class Readiness {
      * Waits until the cluster is ready again after a failure. Makes agents that have lost each other join again, as an operator would:
      * gossip alone does this late or not at all. The run records that as Nonet's help, so before a check or a figure use {@link #heal}.
      *
-     * @param limit for the timers of the default cluster; agents with slower ones get as much more as these may take
+     * @param limit for the timers of the default cluster; agents with slower ones get as much more as these may take. If only
+     *     Consul's catalog is behind by then, the agents get two more minutes to sync it
      * @throws NotReadyException if it is not ready within the limit; has the checks that failed
      */
     public void recover(Duration limit) {
@@ -236,7 +237,10 @@ public final class Readiness {
                 // It was hopeless.
                 throw e;
             }
-            Duration longer = withSlack(limit);
+            // A server that autopilot has removed loses its node's services. A return alone starts no sync, which would
+            // restore them.
+            boolean awaitsSync = lastProblems.stream().allMatch(NomadControl::isOfCatalog);
+            Duration longer = withSlack(awaitsSync ? limit.plus(AgentTimers.FULL_SYNC) : limit);
             if (longer.minus(limit).toSeconds() == 0) {
                 throw e;
             }

@@ -82,6 +82,20 @@ class FaultsIT {
         }
     }
 
+    /** The leader does the same to a server that autopilot has removed. */
+    @Test
+    void aWaitGivesAnAgentTheTimeToRestoreItsNodeInTheCatalog() {
+        Awaitility.await("the catalog lacks a node").atMost(READY_AGAIN).untilAsserted(() -> {
+            cluster.consul().catalog().deregister("nomad-client-0");
+            assertThat(cluster.readiness().problems())
+                    .singleElement()
+                    .asString()
+                    .contains("nomad-client-0");
+        });
+
+        assertThat(cluster.readiness().heal(Duration.ofSeconds(10))).isPresent();
+    }
+
     @Test
     void recordsThatAFaultEndedBeforeItWasHealed() {
         ProcessFault pause = new ProcessFault("nomad-client-1", Service.NOMAD, ProcessFault.Action.PAUSE);

@@ -29,6 +29,12 @@ public final class AgentTimers {
     /** How often a leader compares Raft's peers with gossip's members: {@code ReconcileInterval} in both. No setting changes it. */
     public static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(60);
 
+    /**
+     * The longest time between two full syncs, in which a Consul agent registers what the catalog lacks: {@code AEInterval} of a minute,
+     * and a random delay of up to as much. That holds for up to 128 nodes.
+     */
+    public static final Duration FULL_SYNC = Duration.ofMinutes(2);
+
     /** The most rounds of one election. */
     public static final int ELECTION_ROUNDS = 5;
 
