@@ -90,16 +90,21 @@ public final class Allocations {
 
     /** The log of a task so far, as far as Nomad still keeps it. */
     public String logs(String id, String task, Output output) {
-        return log(id, task, output).query("origin", "start").send().text();
+        return textOf(log(id, task, output).query("origin", "start"));
     }
 
     /** At most this many bytes from the end of that log. */
     public String logTail(String id, String task, Output output, int bytes) {
-        return log(id, task, output)
-                .query("origin", "end")
-                .query("offset", Integer.toString(bytes))
-                .send()
-                .text();
+        return textOf(log(id, task, output).query("origin", "end").query("offset", Integer.toString(bytes)));
+    }
+
+    /**
+     * An empty log is read twice. Nomad also answers with status 200 and no content if its stream from the client closes early
+     * ({@code fsStreamImpl} in {@code command/agent/fs_endpoint.go}).
+     */
+    private static String textOf(ApiRequest log) {
+        String text = log.send().text();
+        return text.isEmpty() ? log.send().text() : text;
     }
 
     private ApiRequest log(String id, String task, Output output) {

@@ -91,6 +91,22 @@ class PlacementTest {
     }
 
     @Test
+    void aLogIsEmptyOnlyIfNomadSaysSoTwice() {
+        AGENT.answers("")
+                .answers("one\n")
+                .answers("")
+                .answers("two\n")
+                .answers("")
+                .answers("");
+        Allocations allocations = nomad.allocations();
+
+        assertThat(allocations.logs("5460", "t", Allocations.Output.STDERR)).isEqualTo("one\n");
+        assertThat(allocations.logTail("5460", "t", Allocations.Output.STDERR, 4))
+                .isEqualTo("two\n");
+        assertThat(allocations.logs("5460", "t", Allocations.Output.STDOUT)).isEmpty();
+    }
+
+    @Test
     void readsDeployments() {
         String deployment = """
                 {"ID":"0ea4","JobID":"web","JobVersion":2,"Status":"running","StatusDescription":"d","TaskGroups":
