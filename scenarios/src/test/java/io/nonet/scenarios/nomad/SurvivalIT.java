@@ -7,6 +7,7 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.junit.Story;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.scenarios.SmallTopology;
 import java.io.IOException;
@@ -77,7 +78,11 @@ class SurvivalIT {
         System.setProperty("nonet.job.against", "killed-task");
         try {
             // Its service has no port, so nothing can be asked.
-            assertThatThrownBy(scenario::survivesEachDisturbance).hasMessageContaining("not checked");
+            assertThatThrownBy(scenario::survivesEachDisturbance).isInstanceOf(AssertionError.class);
+            assertThat(scenario.cluster().timeline().snapshot().values(JobTried.class))
+                    .flatMap(JobTried::findings)
+                    .extracting(JobTried.Finding::id)
+                    .contains(JobTried.Finding.NOT_CHECKED);
         } finally {
             System.setProperties(before);
         }
