@@ -78,7 +78,8 @@ public final class JobWatch implements AutoCloseable {
         this.copies = RepeatedWork.start(BETWEEN_COUNTS, List.of(this::countCopies));
     }
 
-    private void lookAtHealth() {
+    /** Looks now. The watch does so by itself, but may not yet have seen what has just ended a wait, such as the end of a batch job. */
+    public synchronized void lookAtHealth() {
         List<AllocationHealth> all;
         try {
             all = jobs.health();

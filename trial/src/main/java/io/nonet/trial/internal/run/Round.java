@@ -142,6 +142,7 @@ final class Round {
             List<RoundRecord.Traffic> traffic = setup.clients().record(stage.begin, stage.notes.failing());
             Map<TrialJob, String> lacking = unhealthyJobs(watch, !stage.notes.isHopeless());
             Map<TrialJob, List<String>> leftovers = Leftovers.await(cluster, jobs, watch);
+            watch.lookAtHealth();
             return new RoundRecord(
                     label,
                     impact,
