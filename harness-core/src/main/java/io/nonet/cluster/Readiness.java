@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toCollection;
 
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
+import io.nonet.client.RaftServer;
 import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Waiting;
@@ -36,7 +37,7 @@ import org.awaitility.core.TerminalFailureException;
  *   <li>every Consul agent sees exactly the cluster's nodes alive;
  *   <li>in Consul and Nomad, all servers are healthy by autopilot's rules, and voters. A server that was cut off may have no vote for 10 s
  *       after its return; if another one fails then, the quorum is lost. Autopilot checks only every 2 s, so this asks the servers that
- *       it found unhealthy again;
+ *       it found unhealthy again, and the leader for its voters;
  *   <li>a write to Consul's key/value store and a consistent read of it succeed;
  *   <li>every Nomad client is ready, eligible and has all its drivers healthy. Its earlier registrations, if any, are down;
  *   <li>Consul's catalog lists every Nomad server and client;
@@ -388,7 +389,19 @@ public final class Readiness {
     }
 
     private static List<String> autopilotProblems(AgentSystem system) {
-        return autopilotProblems(system.agent().title(), system.servers(), system.autopilot(), system::hasCaughtUp);
+        List<String> reported =
+                autopilotProblems(system.agent().title(), system.servers(), system.autopilot(), system::hasCaughtUp);
+        return reported.isEmpty() ? voteProblems(system) : reported;
+    }
+
+    /** The servers that have no vote now. Autopilot's report may still call one a voter that the leader has removed since. */
+    private static List<String> voteProblems(AgentSystem system) {
+        List<NodeSpec> voters = system.configuration(system.leader()).servers().stream()
+                .filter(RaftServer::voter)
+                .flatMap(voter -> system.serverAt(voter.address()).stream())
+                .toList();
+        return lacking(names(system.servers()), names(voters), system.agent().title() + "'s Raft has no vote for ")
+                .toList();
     }
 
     /** @param hasCaughtUp whether a server that autopilot found unhealthy has become healthy since */

@@ -71,6 +71,15 @@ class SharedClusterIT {
     }
 
     @Test
+    void isNotReadyWhileAutopilotStillReportsARemovedServer() {
+        EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(RemovesAFollower.class))
+                .execute()
+                .testEvents()
+                .assertStatistics(tests -> tests.succeeded(1));
+    }
+
+    @Test
     @Timeout(value = 3, unit = TimeUnit.MINUTES)
     void aTestThatHoldsALockOfJUnitDoesNotWaitForAClassThatNeedsIt() {
         EngineTestKit.engine("junit-jupiter")
@@ -151,6 +160,21 @@ class SharedClusterIT {
                                     == 2);
                 }
             }
+        }
+    }
+
+    @NonetTest(layout = "three")
+    static class RemovesAFollower {
+        @Test
+        void seesThatAtOnce(Cluster cluster) {
+            RaftServer follower = cluster.consul().operator().raftConfiguration().servers().stream()
+                    .filter(server -> !server.leader())
+                    .findFirst()
+                    .orElseThrow();
+
+            cluster.shell(cluster.leaders().consul()).run("consul operator raft remove-peer -id=" + follower.id());
+
+            assertThat(cluster.readiness().problems()).isNotEmpty();
         }
     }
 
