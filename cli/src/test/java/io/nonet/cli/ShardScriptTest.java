@@ -75,6 +75,27 @@ class ShardScriptTest {
     }
 
     @Test
+    void endsWithTheMessageOfEachFailure() throws Exception {
+        scripts.script("fates/BIT", """
+                <testsuite tests="3" errors="1" failures="1">
+                  <testcase name="good" time="1"/>
+                  <testcase name="wrong" time="1">
+                    <failure message="expected 2&#10;but was 1" type="AssertionError"/>
+                  </testcase>
+                  <testcase name="late" time="1">
+                    <error message="timed out"/>
+                  </testcase>
+                </testsuite>
+                """);
+
+        assertThat(shard("one")).isOne();
+
+        assertThat(scripts.said())
+                .containsSubsequence("wrong", "expected 2\n", "but was 1", "late", "timed out")
+                .doesNotContain("good");
+    }
+
+    @Test
     void refusesAnUnknownShard() throws Exception {
         assertThat(shard("three")).isEqualTo(ExitCode.USAGE);
         assertThat(scripts.said()).contains("one two");
