@@ -378,6 +378,27 @@ class JobWaitsIT {
     }
 
     @Test
+    void anAllocationThatNomadIsAboutToStopSatisfiesNoWait(Cluster cluster) {
+        RunningJob job = RunningJob.deploy(
+                cluster, new ShellJob("moved", "update { min_healthy_time = \"1s\" }", "", SLEEP).file());
+        String old = job.running().get(0).id();
+        var server = cluster.shell(cluster.leaders().nomad());
+        String pauseScheduling = "nomad operator scheduler set-config -pause-eval-broker=";
+
+        server.run(pauseScheduling + true);
+        try {
+            job.nomad().allocations().stop(old);
+            assertThatThrownBy(() -> job.awaitHealthy(Duration.ofSeconds(2)))
+                    .isInstanceOf(ConditionTimeoutException.class);
+        } finally {
+            server.run(pauseScheduling + false);
+        }
+
+        job.awaitHealthy();
+        assertThat(job.runningIds()).hasSize(1).doesNotContain(old);
+    }
+
+    @Test
     void aTimeOutHasTheOutputOfAFailingCheck(Cluster cluster) {
         String service = """
                 network {

@@ -37,6 +37,9 @@ record JobState(
         Set<String> without) {
     private static final int MOST_LISTED = 10;
 
+    /** Triggers of evaluations that stop allocations which run. Others, such as that of a delayed reschedule, may be pending for hours. */
+    private static final Set<String> MOVES = Set.of("alloc-stop", "node-drain");
+
     /** @param withChecks whether to ask for the checks of its services, which needs Consul and the clients */
     static JobState read(RunningJob any, boolean withChecks, Set<String> without) {
         JobVersion version = JobVersion.current(any.cluster(), any.spec());
@@ -96,9 +99,17 @@ record JobState(
                 .filter(one -> one.isHealthy() && counts(one.allocation()))
                 .count();
         return good == live().size()
-                ? Optional.empty()
+                ? pendingMove()
                 : Optional.of(good + " of " + live().size() + " allocations are healthy and of version "
                         + version.number() + (without.isEmpty() ? "" : " on other clients"));
+    }
+
+    /** An allocation that is to be stopped looks as before until the scheduler has run. */
+    private Optional<String> pendingMove() {
+        return evaluations.stream()
+                .filter(one -> one.status().equals("pending") && MOVES.contains(one.triggeredBy()))
+                .map(one -> "Nomad is about to stop an allocation: its evaluation " + one.id() + " is pending")
+                .findFirst();
     }
 
     private boolean counts(Allocation allocation) {
