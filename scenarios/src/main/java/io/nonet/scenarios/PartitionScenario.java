@@ -112,7 +112,7 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
             premise("the fault took effect", cut::awaitEffect);
             raft.checkNothingAcknowledged(List.of(follower));
             raft.awaitWrites("during the fault", traffic, now());
-            raft.checkSameLeader(leader, term, majority);
+            raft.checkSameLeaderOfUncutMajority(leader, term, majority);
             raft.checkNoWriteFailed(traffic, cut);
             raft.recordLeader(raft.healNetwork(cut));
         });

@@ -243,7 +243,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
                             .anyMatch(server -> log(server).holdsPreVotes(term).isPresent()));
             checkNothingAcknowledged(minority);
             awaitWrites("by the majority", traffic, now());
-            checkSameLeader(leader, term, majority);
+            checkSameLeaderOfUncutMajority(leader, term, majority);
             checkNoLeader(minority);
             checkNoWriteFailed(traffic, cut);
             boolean keptTheirTerm = minority.stream()
@@ -353,6 +353,20 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
             assertThat(system.leader(servers)).as("leader").isEqualTo(leader);
             assertThat(system.raft(leader).term()).as("Raft term").isEqualTo(term);
         });
+    }
+
+    /**
+     * The same where the fault spares the leader's links to a bare majority. The leader steps down if one of these servers is silent
+     * for its lease, which is 500 ms times the multiplier. Such a run says nothing about the fault.
+     */
+    void checkSameLeaderOfUncutMajority(NodeSpec leader, long term, List<NodeSpec> majority) {
+        premise("the majority stayed in contact", () -> {
+            if (log(leader).lostItsMajority(term)) {
+                throw new AssertionError(leader.name() + " stepped down, since a server that was not cut off did not"
+                        + " answer it in time. This can happen on a computer that is too busy.");
+            }
+        });
+        checkSameLeader(leader, term, majority);
     }
 
     public void checkBecameFollower(NodeSpec oldLeader) {

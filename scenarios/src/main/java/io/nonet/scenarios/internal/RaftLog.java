@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * What the log of a server says about its Raft.
@@ -37,6 +38,17 @@ public record RaftLog(String text) {
         return states.size() < 2 || !states.get(states.size() - 1).group(1).equals("leader")
                 ? Optional.empty()
                 : Optional.ofNullable(states.get(states.size() - 2).group(2)).map(Long::parseLong);
+    }
+
+    /** Whether the server was elected in this term, and then stepped down since no majority answered within its lease. */
+    public boolean lostItsMajority(long term) {
+        List<MatchResult> states = NEW_STATE.matcher(text).results().toList();
+        return IntStream.range(2, states.size())
+                .filter(next -> Long.toString(term).equals(states.get(next - 2).group(2))
+                        && states.get(next - 1).group(1).equals("leader"))
+                .mapToObj(next -> text.substring(
+                        states.get(next - 1).end(), states.get(next).start()))
+                .anyMatch(inOffice -> inOffice.contains("failed to contact quorum of nodes"));
     }
 
     /**

@@ -40,6 +40,24 @@ class RaftLogTest {
     }
 
     @Test
+    void onlyTheEndOfThatTermTellsOfALostMajority() {
+        RaftLog log = new RaftLog("""
+                [INFO]  nomad.raft: entering candidate state: node="Node at 10.0.0.4:4647 [Candidate]" term=7
+                [INFO]  nomad.raft: entering leader state: leader="Node at 10.0.0.4:4647 [Leader]"
+                [WARN]  nomad.raft: failed to contact quorum of nodes, stepping down
+                [INFO]  nomad.raft: entering follower state: follower="Node at 10.0.0.4:4647 [Follower]"
+                [INFO]  nomad.raft: entering candidate state: node="Node at 10.0.0.4:4647 [Candidate]" term=8
+                [INFO]  nomad.raft: entering leader state: leader="Node at 10.0.0.4:4647 [Leader]"
+                [ERROR] nomad.raft: peer has newer term, stopping replication
+                [INFO]  nomad.raft: entering follower state: follower="Node at 10.0.0.4:4647 [Follower]"
+                """);
+
+        assertThat(log.lostItsMajority(7)).isTrue();
+        assertThat(log.lostItsMajority(8)).isFalse();
+        assertThat(log.lostItsMajority(6)).isFalse();
+    }
+
+    @Test
     void aLeaderHasTheTermOfItsLastCandidacy() {
         String won = """
                 [INFO]  agent.server.raft: entering candidate state: node="Node at 10.0.0.4:8300 [Candidate]" term=15
