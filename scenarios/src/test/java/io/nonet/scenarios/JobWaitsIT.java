@@ -382,20 +382,39 @@ class JobWaitsIT {
         RunningJob job = RunningJob.deploy(
                 cluster, new ShellJob("moved", "update { min_healthy_time = \"1s\" }", "", SLEEP).file());
         String old = job.running().get(0).id();
-        var server = cluster.shell(cluster.leaders().nomad());
-        String pauseScheduling = "nomad operator scheduler set-config -pause-eval-broker=";
 
-        server.run(pauseScheduling + true);
-        try {
+        withoutScheduler(cluster, () -> {
             job.nomad().allocations().stop(old);
             assertThatThrownBy(() -> job.awaitHealthy(Duration.ofSeconds(2)))
                     .isInstanceOf(ConditionTimeoutException.class);
-        } finally {
-            server.run(pauseScheduling + false);
-        }
+        });
 
         job.awaitHealthy();
         assertThat(job.runningIds()).hasSize(1).doesNotContain(old);
+    }
+
+    @Test
+    void aJobThatIsStoppedAfterItsWorkHasCompletedAtOnce(Cluster cluster) {
+        RunningJob job = RunningJob.run(cluster, new ShellJob("done", "type = \"batch\"", "", "true").file());
+        job.awaitCompletion();
+
+        withoutScheduler(cluster, () -> {
+            job.stop(LIMIT);
+            job.awaitCompletion();
+            assertThat(job).hasCompletedAllocations(1);
+        });
+    }
+
+    /** Keeps the moment in which Nomad has accepted a change, and not yet acted on it. */
+    private static void withoutScheduler(Cluster cluster, Runnable test) {
+        var server = cluster.shell(cluster.leaders().nomad());
+        String pause = "nomad operator scheduler set-config -pause-eval-broker=";
+        server.run(pause + true);
+        try {
+            test.run();
+        } finally {
+            server.run(pause + false);
+        }
     }
 
     @Test

@@ -175,7 +175,9 @@ record JobState(
         long wanted = version.model().isEverywhere()
                 ? Math.max(1, newest().size())
                 : version.model().groups().stream().mapToInt(GroupBlock::count).sum();
-        return complete >= wanted && version.isDead() && unplaced().isEmpty()
+        // A job that was dead is not so between its stop and the scheduler's next run.
+        boolean isOver = version.isDead() || version.isStopped();
+        return complete >= wanted && isOver && unplaced().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         complete + " of " + wanted + " allocations of version " + version.number() + " have completed");
