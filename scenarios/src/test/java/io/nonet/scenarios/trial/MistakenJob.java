@@ -46,12 +46,14 @@ record MistakenJob(Mistake mistake, String form) {
             }
             """;
 
+    /** With a splay, it would be luck whether the restarts of two instances overlap. */
     private static final String TEMPLATE = """
 
             template {
               destination = "local/level"
               data        = "LEVEL={{ key `level` }}"
               env         = @setsEnvironment
+              splay       = "0s"
             }""";
 
     /** Each has the advice that must mend it, and its settings as far as they differ from {@link #SOUND}. */

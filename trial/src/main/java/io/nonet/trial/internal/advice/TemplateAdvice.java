@@ -2,6 +2,7 @@ package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.round.Group;
@@ -21,11 +22,29 @@ public final class TemplateAdvice {
         return Optional.of(advice(group, task, template, why + "; use the signal that its program reloads on.", lines));
     }
 
-    public static Advice noop(Group group, TaskBlock task, TemplateBlock template) {
-        String why =
-                "Let the task keep its values until its next start. To bring new ones into use, roll out a new version of the job.";
-        String lines = "destination = \"" + template.destination() + "\"\nchange_mode = \"noop\"";
-        return advice(group, task, template, why, lines);
+    /**
+     * A mode that does not restart the task; empty if the task would then keep a text that it must not keep.
+     *
+     * @param preface sentences that come before the advice's own, or nothing
+     */
+    public static Optional<Advice> withoutRestart(Group group, TaskBlock task, TemplateBlock template, String preface) {
+        if (mayStayOld(template)) {
+            String why =
+                    "Let the task keep its values until its next start. To bring new ones into use, roll out a new version of the job.";
+            String lines = "destination = \"" + template.destination() + "\"\nchange_mode = \"noop\"";
+            return Optional.of(advice(group, task, template, preface + why, lines));
+        }
+        return UnseenChanges.isMountedAlone(task, template)
+                ? Optional.empty()
+                : signal(group, task, template, preface + "Let the task reload the file on a signal");
+    }
+
+    /** A task that kept an old address or an expired secret would fail later. One that can reload a key should do so. */
+    private static boolean mayStayOld(TemplateBlock template) {
+        if (template.calls().isEmpty()) {
+            return template.differsEachTime();
+        }
+        return template.isEnvironment() && template.calls().stream().allMatch(TemplateCall::readsKeys);
     }
 
     private static Advice advice(Group group, TaskBlock task, TemplateBlock template, String why, String settings) {

@@ -151,7 +151,7 @@ public final class Rules {
     private static final Rule<GroupFacts> ADVICE = all(
             new ReleaseSettings(),
             ifFailed(all(new LimitedRestarts(), each(group -> List.of(Symptoms.of(group)), SETTINGS))),
-            unlessFailed(new LuckyStop()));
+            unlessFailed(all(new LuckyStop(), new LuckyRestart())));
 
     private static final Rule<JobFacts> ALL = all(
             FAILURES,

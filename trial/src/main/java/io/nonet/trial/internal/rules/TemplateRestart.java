@@ -3,8 +3,8 @@ package io.nonet.trial.internal.rules;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
-import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.jobs.internal.template.TemplateCall.Source;
+import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.TemplateAdvice;
 import io.nonet.trial.internal.advice.UnseenChanges;
@@ -12,6 +12,7 @@ import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A template has restarted its task. */
@@ -59,24 +60,14 @@ final class TemplateRestart implements Rule<TaskFacts> {
                         subject
                                 + " puts the address of a service into the environment, so the task restarts whenever that service is down or moves.");
             }
-            if (mayStayOld(template)) {
-                report.advise(TemplateAdvice.noop(group, task, template));
-            } else if (UnseenChanges.isMountedAlone(task, template)
+            Optional<Advice> advice = TemplateAdvice.withoutRestart(group, task, template, "");
+            advice.ifPresent(report::advise);
+            if (advice.isEmpty()
+                    && UnseenChanges.isMountedAlone(task, template)
                     && !template.calls().isEmpty()) {
                 found.accept("A signal helps only if the container mounts the folder of " + template.destination()
                         + ": a mount of the file keeps its first text.");
-            } else {
-                TemplateAdvice.signal(group, task, template, "Let the task reload the file on a signal")
-                        .ifPresent(report::advise);
             }
         }
-    }
-
-    /** A task that kept an old address or an expired secret would fail later. One that can reload a key should do so. */
-    private static boolean mayStayOld(TemplateBlock template) {
-        if (template.calls().isEmpty()) {
-            return template.differsEachTime();
-        }
-        return template.isEnvironment() && template.calls().stream().allMatch(TemplateCall::readsKeys);
     }
 }

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.ProblemWords;
 import io.nonet.trial.internal.facts.RoundFacts;
@@ -61,6 +62,7 @@ class RulesTest {
     private static final String PORT = "'Networks':[{'ReservedPorts':[{'Label':'http','Value':80}]}]";
     private static final String PRESTART = "'Tasks':[{'Name':'t'},{'Name':'p','Lifecycle':{'Hook':'prestart'}}]";
     private static final String KILL = "t Signaling=SIGKILL, t Terminated=137";
+    private static final String RENDERED = "t Restart Signaled=Template re-rendered";
     private static final String RUN = "t Started, t Terminated=0";
     private static final Sighting CRASHED = new Crashed("g", "t", 3, true, false);
 
@@ -253,6 +255,8 @@ class RulesTest {
                 .group(on ? "'Services':[{'Name':'web','PortLabel':'http'}]" : WEB));
         EXAMPLES.put(ShortStagger.class, on -> update().failing(3, 6).job(on ? "system" : "service", 2));
         EXAMPLES.put(LuckyStop.class, on -> drain().group(on ? WEB : DELAY));
+        EXAMPLES.put(LuckyRestart.class, on -> calm().group(template("key", "restart"))
+                .events(RENDERED, on ? RENDERED : "t Started"));
         EXAMPLES.put(DowntimeParts.class, on -> crash().job("service", on ? 1 : 2)
                 .events(KILL + ", t Started")
                 .failing(0, 9));
@@ -365,6 +369,28 @@ class RulesTest {
         assertThat(result.advice())
                 .filteredOn(AdviceKind.CHECK_RESTART::matches)
                 .hasSize(changes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            ""                   | 3 | true  | signal
+            'Envvars':true,      | 3 | true  | noop
+            'Splay':60000000000, | 6 | true  | signal
+            ""                   | 6 | true  |
+            'Splay':0,           | 0 | true  |
+            ""                   | 3 | false |
+            """)
+    void aSurvivorIsAdvisedIfOnlyTheSplayHasKeptItsRestartsApart(
+            String setting, int secondsApart, boolean getsRequests, String mode) {
+        JobTried result = calm().group(task("'Templates':[{" + setting + "'EmbeddedTmpl':'{{ key `a` }}'}]"))
+                .events(RENDERED, "t Started, ".repeat(secondsApart) + RENDERED)
+                .with(Flag.NO_REQUESTS, !getsRequests)
+                .verdict();
+
+        assertThat(result.verdict()).isNotEqualTo(Verdict.FAILED);
+        assertThat(result.advice())
+                .map(advice -> advice.lines().replaceAll("(?s).*change_mode *= \"(\\w+).*", "$1"))
+                .isEqualTo(Stream.ofNullable(mode).toList());
     }
 
     @Test
