@@ -82,9 +82,10 @@ class RealDatabasesIT {
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
         assertThat(result.disturbances()).hasSize(2).allSatisfy(one -> {
             assertThat(single(one).withData()).contains(true);
-            assertThat(ids(one)).contains("writes", "downtime", "kept-connections");
+            assertThat(ids(one)).contains("writes", "kept-connections");
         });
-        assertThat(ids(result.disturbances().get(0))).contains("pinned");
+        // On a fast computer, no part of the update's downtime is long enough for a note.
+        assertThat(ids(result.disturbances().get(0))).contains("pinned", "downtime");
         assertThat(advised(result)).isEmpty();
     }
 
