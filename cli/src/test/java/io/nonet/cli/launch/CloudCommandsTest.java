@@ -7,7 +7,6 @@ import io.nonet.cli.TestingNonet;
 import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.launch.RemovalCommands.CloudRemoval;
 import io.nonet.cli.use.TestingExec;
 import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
