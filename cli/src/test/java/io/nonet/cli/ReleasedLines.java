@@ -17,14 +17,11 @@ import java.util.TreeSet;
 /**
  * Compares the program with the features of the last release, which are listed in text files under {@code src/test/resources/released}.
  *
- * <p>A line is {@code OWNER: FEATURE}, such as a class and its method, and may end with limits such as {@code [abstract, protected]}. Add
+ * <p>A line is {@code OWNER: FEATURE}, such as a command and its option, and may end with the limit {@code [required]}. Add
  * lines only at a release: copy {@code cli/target/released/}, which these tests write, over that folder.
  */
 final class ReleasedLines {
     static final Path FOLDER = Path.of("src/test/resources/released");
-
-    /** The limits of features that other programs must provide. If one is added to an existing owner, it breaks these programs. */
-    private static final Set<String> MUST_PROVIDE = Set.of("abstract", "required");
 
     private ReleasedLines() {}
 
@@ -34,20 +31,15 @@ final class ReleasedLines {
         return lines;
     }
 
-    /** Writes the file as a release of the present code would have it. */
-    static void write(String file, Collection<String> now) throws IOException {
-        Path written = Path.of("target/released").resolve(file);
-        Files.createDirectories(written.getParent());
-        Files.write(written, now);
-    }
-
     /** Fails if a program that uses the features in a file could break with the present ones. */
     static void requireKept(String file, Collection<String> now) throws IOException {
-        write(file, new TreeSet<>(now));
+        Path written = Path.of("target/released").resolve(file);
+        Files.createDirectories(written.getParent());
+        Files.write(written, new TreeSet<>(now));
         assertThat(broken(limitsByOffer(read(file)), limitsByOffer(now)))
                 .as(
-                        "changes since the last release (%s) that break programs. Keep what is gone: deprecate it, and let it"
-                                + " call what replaces it. Give what is new a default",
+                        "changes since the last release (%s) that break scripts. If users gain by them, edit that file, and"
+                                + " give the upgrade step in CHANGELOG.md",
                         FOLDER.resolve(file))
                 .isEmpty();
     }
@@ -64,9 +56,7 @@ final class ReleasedLines {
         Set<String> owners = new TreeSet<>();
         released.keySet().forEach(offer -> owners.add(owner(offer)));
         now.forEach((offer, limits) -> {
-            if (!released.containsKey(offer)
-                    && owners.contains(owner(offer))
-                    && limits.stream().anyMatch(MUST_PROVIDE::contains)) {
+            if (!released.containsKey(offer) && owners.contains(owner(offer)) && limits.contains("required")) {
                 broken.add("new, and " + limits + ": " + offer);
             }
         });
