@@ -41,12 +41,7 @@ public final class UserCheck implements JobCheck {
                 .redirectInput(new File("/dev/null"));
         // Each time: a machine of an earlier release has other ports after a restart.
         TargetAgents agents = TargetAgents.of(cluster, null);
-        // Those that this cluster does not need would lead to the user's own.
-        shell.environment()
-                .keySet()
-                .removeAll(TargetAgents.replacedIn(
-                        shell.environment(), cluster.topology().vault()));
-        shell.environment().putAll(agents.addresses().variables(cluster));
+        agents.connect(shell.environment(), cluster);
         // Last: the user may have installed other versions.
         programs(cluster, agents).forEach(folder -> shell.environment()
                 .merge("PATH", folder.toString(), (path, last) -> path + File.pathSeparator + last));

@@ -28,6 +28,9 @@ import picocli.CommandLine.Option;
                     + " image, or from HashiCorp if those do not run on this computer. One that does not start here is"
                     + " replaced by the nodes' program, in a container.",
             "With Vault it does the same for the vault command. With ACLs or Vault they include the operator's tokens, so keep the output out of logs.",
+            "The shell then points at this cluster or at nothing. Its earlier addresses, tokens and namespaces"
+                    + " are unset, and a command for which the cluster has no agent reaches nothing. If this command"
+                    + " fails, it prints a script that disconnects all three, and fails, too.",
             "The commands connect to a Consul server and a Nomad server that follow their leaders, or to"
                     + " the agents of one node. If a fault cuts those off, run it again.",
             "On DigitalOcean they connect through SSH tunnels, which a background process keeps open"
@@ -52,28 +55,30 @@ public final class EnvCommand extends ClusterCommand {
     @Option(
             names = "--shell",
             paramLabel = "SHELL",
-            description = "The format to print: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
-    private EnvFormat format = EnvFormat.sh;
+            description = "The format to print: ${COMPLETION-CANDIDATES}. Default: that of the calling shell.")
+    private EnvFormat format = EnvFormat.valueOf(System.getProperty("nonet.shell", "sh"));
 
-    @Option(names = "--unset", description = "Print the commands that undo it; needs no cluster.")
+    @Option(
+            names = "--unset",
+            description =
+                    "Print the commands that unset all these variables, so that the programs use their default addresses again; needs no cluster.")
     private boolean unset;
 
     @Override
     public Integer call() {
         Path programs = AgentBinaries.cache(context);
         String searchPath = context.environment().getOrDefault("PATH", "");
-        terminal.printRaw(
-                format.render(unset ? undo(programs, searchPath, context.environment()) : connect(), searchPath));
+        terminal.printRaw(format.render(unset ? undo(programs, searchPath) : connect(), searchPath));
         return ExitCode.OK;
     }
 
     /** The change that unsets all variables, and removes folders below {@code programs} from PATH. */
-    static Change undo(Path programs, String searchPath, Map<String, String> environment) {
+    static Change undo(Path programs, String searchPath) {
         String rest = Arrays.stream(searchPath.split(File.pathSeparator, -1))
                 .filter(entry -> entry.isEmpty() || !Path.of(entry).startsWith(programs))
                 .collect(Collectors.joining(File.pathSeparator));
         Map<String, String> variables = rest.equals(searchPath) ? Map.of() : Map.of("PATH", rest);
-        return new Change(variables, TargetAgents.replacedIn(environment, false), Optional.empty());
+        return new Change(variables, ClientVariables.NAMES, Optional.empty());
     }
 
     /** The change that connects the shell to the cluster. */
@@ -83,11 +88,7 @@ public final class EnvCommand extends ClusterCommand {
         cluster.directory().read();
         TargetAgents agents = TargetAgents.of(cluster, node, warning -> warn(List.of(warning)));
         Map<String, String> variables = agents.lastingAddresses(context, name()).variables(cluster);
-        return new Change(
-                variables,
-                TargetAgents.replacedIn(
-                        context.environment(), cluster.topology().vault()),
-                AgentBinaries.folder(context, cluster, agents));
+        return new Change(variables, ClientVariables.NAMES, AgentBinaries.folder(context, cluster, agents));
     }
 
     /**
@@ -111,8 +112,11 @@ public final class EnvCommand extends ClusterCommand {
     enum EnvFormat {
         /** For sh, bash, zsh and dash. Quoted text is literal in patterns, too. */
         sh("export %s=%s", "unset %s", "case \"$PATH\" in %2$s*) ;; *) export PATH=%2$s\"$PATH\" ;; esac"),
-        /** For fish, where PATH is a list. */
-        fish("set -gx %s %s;", "set -e %s;", "test \"$PATH[1]\" = %1$s; or set -gx PATH %1$s $PATH;"),
+        /** For fish, where PATH is a list. A universal variable is the user's stored setting, so an empty one only hides it. Its {@code set} keeps a failed status, hence {@code true}. */
+        fish(
+                "set -gx %s %s;",
+                "set -eg %1$s; not set -qU %1$s; or set -gx %1$s ''; true;",
+                "test \"$PATH[1]\" = %1$s; or set -gx PATH %1$s $PATH; true;"),
         /** For PowerShell, which treats typographic quotes as quotes, too. */
         powershell(
                 "$env:%s = %s",
@@ -164,8 +168,8 @@ public final class EnvCommand extends ClusterCommand {
         /** The script that makes a change; for {@link #json}, the variables. */
         String render(Change change, String searchPath) {
             List<String> lines = new ArrayList<>();
-            change.variables().forEach((name, value) -> lines.add(set.formatted(name, quote(value))));
             change.unset().forEach(name -> lines.add(unset.formatted(name)));
+            change.variables().forEach((name, value) -> lines.add(set.formatted(name, quote(value))));
             change.first().ifPresent(folder -> {
                 String start = quote(folder + File.pathSeparator);
                 lines.add(first.formatted(quote(folder.toString()), start));

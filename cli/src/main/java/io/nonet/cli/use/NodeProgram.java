@@ -17,7 +17,7 @@ final class NodeProgram {
             address=${!variable:-}
             node=$(docker ps --quiet --filter label=nonet.node --filter "publish=${address##*:}" 2>/dev/null)
             options=(--network host)
-            if [ -n "$node" ] && [[ $address = *//127.0.0.1:* ]]; then
+            if [ -n "$node" ] && [[ $address = *//127.0.0.1:[1-9]* ]]; then
                 options=(--network "container:$node")
                 export "$variable=https://127.0.0.1:$port"
             fi

@@ -12,7 +12,6 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.net.URI;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,31 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param vault empty if the cluster has no Vault, or its machine is down
  */
 public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Optional<Machine> vault) {
-    /** Those that decide where {@code vault} and {@code bao} connect. A cluster without Vault leaves the user's own as they are. */
-    private static final List<String> OF_VAULT = Stream.of("VAULT_", "BAO_")
-            .flatMap(prefix -> Stream.of("ADDR", "CACERT", "TOKEN", "NAMESPACE", "TLS_SERVER_NAME", "AGENT_ADDR")
-                    .map(prefix::concat))
-            .toList();
-    /** All variables that {@code nonet env} sets except PATH, in the order in which it prints them. */
-    public static final List<String> VARIABLES = List.of(
-            "CONSUL_HTTP_ADDR",
-            "CONSUL_CACERT",
-            "CONSUL_CLIENT_CERT",
-            "CONSUL_CLIENT_KEY",
-            "CONSUL_TLS_SERVER_NAME",
-            "CONSUL_HTTP_TOKEN",
-            "NOMAD_ADDR",
-            "NOMAD_CACERT",
-            "NOMAD_CLIENT_CERT",
-            "NOMAD_CLIENT_KEY",
-            "NOMAD_TLS_SERVER_NAME",
-            "NOMAD_TOKEN");
-
-    /** The variables of an environment that Nonet sets or unsets: also Vault's if the cluster has one, or they lead to an earlier cluster's. */
-    public static List<String> replacedIn(Map<String, String> environment, boolean hasVault) {
-        return hasVault || environment.getOrDefault("VAULT_CACERT", "").contains("/.nonet/")
-                ? Stream.concat(VARIABLES.stream(), OF_VAULT.stream()).toList()
-                : VARIABLES;
+    /** Replaces the variables of an environment that lead to any other cluster, as {@code nonet env} does in a shell. */
+    public void connect(Map<String, String> environment, Cluster cluster) {
+        environment.keySet().removeAll(ClientVariables.NAMES);
+        environment.putAll(addresses().variables(cluster));
     }
 
     /** The local addresses of the agents, such as {@code https://127.0.0.1:32801}. Port 1 stands for an agent that cannot be reached. */
@@ -64,10 +42,10 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
         }
 
         /**
-         * The environment variables that connect the {@code consul} and {@code nomad} commands to the agents, in the order of
-         * {@link #VARIABLES}. Only those of agents that there are. With ACLs they include the operator's tokens.
+         * The environment variables that connect the {@code consul}, {@code nomad} and {@code vault} commands to the agents. A command
+         * without an agent reaches nothing. With ACLs they include the operator's tokens.
          */
-        public Map<String, String> variables(Cluster cluster) {
+        Map<String, String> variables(Cluster cluster) {
             Map<String, String> values = variables(cluster.topology(), cluster.directory(), cluster::operatorToken);
             vault.ifPresent(uri -> {
                 values.put("VAULT_ADDR", uri.toString());
@@ -79,7 +57,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
 
         Map<String, String> variables(
                 Topology topology, ClusterDirectory directory, Function<Agent, Optional<String>> tokens) {
-            Map<String, String> values = new LinkedHashMap<>();
+            Map<String, String> values = ClientVariables.nowhere();
             consul.ifPresent(uri -> {
                 values.put("CONSUL_HTTP_ADDR", uri.toString());
                 putTls(values, directory, Agent.CONSUL, agents.consul().orElseThrow(), topology.datacenter());

@@ -148,6 +148,29 @@ class AgentStatusTest {
     }
 
     @Test
+    void aCheckKeepsNothingThatLeadsToAnotherCluster() throws Exception {
+        startAgent("consul-0", "10.64.0.11");
+        Map<String, String> environment = new HashMap<>(Map.of(
+                "VAULT_ADDR", "production",
+                "VAULT_AGENT_ADDR", "production",
+                "VAULT_TOKEN", "production",
+                "CONSUL_HTTP_TOKEN_FILE", "production",
+                "NOMAD_REGION", "production",
+                "NOMAD_VAR_count", "3"));
+        Cluster cluster = cluster();
+
+        TargetAgents.of(cluster, "consul-0").connect(environment, cluster);
+
+        assertThat(environment)
+                .doesNotContainValue("production")
+                .containsEntry(
+                        "CONSUL_HTTP_ADDR", cluster.machine("consul-0").consul().toString())
+                .containsEntry("NOMAD_ADDR", ClientVariables.NOWHERE)
+                .containsEntry("VAULT_ADDR", ClientVariables.NOWHERE)
+                .containsEntry("NOMAD_VAR_count", "3");
+    }
+
+    @Test
     void theOperatorHasTheStatus() throws Exception {
         startAgent("consul-0", "10.64.0.11");
         startAgent("consul-2", "10.64.0.11");

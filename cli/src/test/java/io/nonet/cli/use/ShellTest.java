@@ -39,7 +39,7 @@ class ShellTest {
 
     @Test
     void posixShellUnsetsVariables() throws Exception {
-        Change change = EnvCommand.undo(Path.of("/cache/bin"), "/cache/bin/x:/bin", Map.of());
+        Change change = EnvCommand.undo(Path.of("/cache/bin"), "/cache/bin/x:/bin");
 
         assertThat(evaluated(
                         "",
@@ -50,7 +50,7 @@ class ShellTest {
 
     @Test
     void unsetsVariablesOfAnEarlierChange() throws Exception {
-        Change change = new Change(Map.of("CONSUL_HTTP_ADDR", "new"), TargetAgents.VARIABLES, Optional.empty());
+        Change change = new Change(Map.of("CONSUL_HTTP_ADDR", "new"), ClientVariables.NAMES, Optional.empty());
 
         assertThat(evaluated(
                         "",
@@ -64,8 +64,8 @@ class ShellTest {
     void fishQuotesBackslashesAndQuotes() {
         assertThat(EnvFormat.fish.render(change(Map.of("A", "it's \\ $x"), Optional.of(Path.of("/it's"))), ""))
                 .isEqualTo("set -gx A 'it\\'s \\\\ $x';\n"
-                        + "test \"$PATH[1]\" = '/it\\'s'; or set -gx PATH '/it\\'s' $PATH;");
-        assertThat(EnvFormat.fish.render(TAKEN_AWAY, "")).isEqualTo("set -e A;");
+                        + "test \"$PATH[1]\" = '/it\\'s'; or set -gx PATH '/it\\'s' $PATH; true;");
+        assertThat(EnvFormat.fish.render(TAKEN_AWAY, "")).isEqualTo("set -eg A; not set -qU A; or set -gx A ''; true;");
     }
 
     @Test

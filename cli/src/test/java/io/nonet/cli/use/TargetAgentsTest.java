@@ -18,7 +18,7 @@ class TargetAgentsTest {
     void serversHaveServerNamesForTls() {
         Map<String, String> variables = variables("consul-0", Optional.of("nomad-server-0"));
 
-        assertThat(variables.keySet()).containsExactlyElementsOf(TargetAgents.VARIABLES);
+        assertThat(ClientVariables.NAMES).containsAll(variables.keySet());
         assertThat(variables)
                 .containsEntry("CONSUL_HTTP_ADDR", "https://127.0.0.1:1000")
                 .containsEntry("CONSUL_CACERT", "/w/ca.pem")
@@ -42,10 +42,13 @@ class TargetAgentsTest {
     }
 
     @Test
-    void consulServerHasNoNomadVariables() {
-        assertThat(variables("consul-2", Optional.empty()).keySet())
-                .isNotEmpty()
-                .allMatch(name -> name.startsWith("CONSUL_"));
+    void aCommandWithoutAnAgentReachesNothing() {
+        assertThat(variables("consul-2", Optional.empty()))
+                .containsEntry("CONSUL_HTTP_ADDR", "https://127.0.0.1:1000")
+                .containsEntry("CONSUL_GRPC_ADDR", ClientVariables.NOWHERE)
+                .containsEntry("NOMAD_ADDR", ClientVariables.NOWHERE)
+                .containsEntry("VAULT_ADDR", ClientVariables.NOWHERE)
+                .doesNotContainKeys("NOMAD_TOKEN", "NOMAD_CLIENT_KEY", "VAULT_TOKEN");
     }
 
     private static Map<String, String> variables(String consul, Optional<String> nomad) {
