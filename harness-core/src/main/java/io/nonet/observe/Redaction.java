@@ -11,13 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Removes secrets from text: known ones, and all private keys in PEM format. Immutable. */
+/** Removes secrets from text: known ones, also in base64, and all private keys in PEM format. Immutable. */
 public final class Redaction {
     /** Removes private keys only. */
     public static final Redaction PRIVATE_KEYS = of(List.of());
@@ -49,9 +48,11 @@ public final class Redaction {
     private static final Set<String> OWN_NAMES = Set.of("node", "disturbance");
 
     private final List<String> secrets;
+    private final Base64Secrets encoded;
 
     private Redaction(List<String> secrets) {
         this.secrets = secrets;
+        this.encoded = new Base64Secrets(secrets);
     }
 
     /** Removes private keys and these secrets, such as gossip keys; blank ones are ignored. */
@@ -93,30 +94,39 @@ public final class Redaction {
         return withoutSecrets(rest, hidden);
     }
 
+    /** Replaces only the words of base64 that have a secret, with this mark. */
+    public String replaceInBase64(String text, String mark) {
+        return replaced(text, encoded.find(text), mark);
+    }
+
     /** @param hidden how many characters at the start are removed in any case */
     private String withoutSecrets(String rest, int hidden) {
         if (secrets.isEmpty()) {
             return rest;
         }
-        StringBuilder redacted = new StringBuilder();
-        int done = 0;
         // Secrets may overlap, so all are found before any is replaced.
         SortedMap<Integer, Integer> ends = find(rest);
         if (hidden > 0) {
             ends.merge(0, hidden, Math::max);
         }
+        return replaced(rest, ends, MARK);
+    }
+
+    private static String replaced(String text, SortedMap<Integer, Integer> ends, String mark) {
+        StringBuilder redacted = new StringBuilder();
+        int done = 0;
         for (Map.Entry<Integer, Integer> found : ends.entrySet()) {
             if (found.getKey() >= done) {
-                redacted.append(rest, done, found.getKey()).append(MARK);
+                redacted.append(text, done, found.getKey()).append(mark);
             }
             done = Math.max(done, found.getValue());
         }
-        return redacted.append(rest, done, rest.length()).toString();
+        return redacted.append(text, done, text.length()).toString();
     }
 
     /** Where secrets end, by where they start. */
     private SortedMap<Integer, Integer> find(String text) {
-        SortedMap<Integer, Integer> ends = new TreeMap<>();
+        SortedMap<Integer, Integer> ends = encoded.find(text);
         List<Integer> cuts = new ArrayList<>();
         ELLIPSIS.matcher(text).results().forEach(mark -> cuts.add(mark.start()));
         if (text.length() >= SHORTEST_LIMIT) {

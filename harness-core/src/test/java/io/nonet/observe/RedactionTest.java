@@ -1,8 +1,15 @@
 package io.nonet.observe;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RedactionTest {
@@ -94,5 +101,68 @@ class RedactionTest {
     @Test
     void doesNotShowItsSecrets() {
         assertThat(Redaction.of(List.of("k3y"))).hasToString("Redaction[1 secrets]");
+    }
+
+    @Test
+    void removesThePasswordOfBasicAuthentication() {
+        assertThat(Redaction.of(List.of("hunter2-hunter2")).apply("Basic dXNlcjpodW50ZXIyLWh1bnRlcjI= is refused"))
+                .isEqualTo("Basic [redacted] is refused");
+    }
+
+    @Test
+    void leavesNoBitOfASecretInBase64() {
+        Random random = new Random(5);
+        for (int i = 0; i < 5000; i++) {
+            String secret = letters(random, 4 + random.nextInt(random.nextBoolean() ? 6 : 120));
+            byte[] before = letters(random, random.nextInt(100)).getBytes(UTF_8);
+            String all = new String(before, UTF_8) + secret + letters(random, random.nextInt(5));
+            Base64.Encoder alphabet = random.nextBoolean() ? Base64.getEncoder() : Base64.getUrlEncoder();
+            String digits =
+                    (random.nextBoolean() ? alphabet : alphabet.withoutPadding()).encodeToString(all.getBytes(UTF_8));
+            int width = List.of(4, 60, 64, 76, 1000).get(random.nextInt(5));
+            String lineBreak =
+                    List.of("\n", "\r\n", "\n    ", "\\n", " ", "%0A", "\", \"").get(random.nextInt(7));
+            List<String> lines = new ArrayList<>();
+            for (int at = 0; at < digits.length(); at += width) {
+                String line = digits.substring(at, Math.min(digits.length(), at + width));
+                lines.add(lineBreak.equals("%0A") ? URLEncoder.encode(line, UTF_8) : line);
+            }
+            Redaction redaction = Redaction.of(List.of(secret));
+
+            String shown = redaction.apply(String.join(lineBreak, lines));
+
+            int firstLine = before.length * 8 / 6 / width;
+            int lastLine = ((before.length + secret.getBytes(UTF_8).length) * 8 - 1) / 6 / width;
+            assertThat(List.of(shown.split(Pattern.quote(lineBreak), -1)).subList(firstLine, lastLine + 1))
+                    .as("%s in %s", secret, lines)
+                    .containsOnly("[redacted]");
+            assertThat(redaction.apply(shown)).isEqualTo(shown);
+        }
+    }
+
+    @Test
+    void removesALineOfBase64ThatHasOnlyTheMiddleOfASecret() {
+        String secret = letters(new Random(6), 300);
+        String line = Base64.getEncoder().encodeToString(secret.getBytes(UTF_8)).substring(77, 153);
+
+        assertThat(Redaction.of(List.of(secret)).apply("12:00:01 | " + line)).isEqualTo("12:00:01 | [redacted]");
+    }
+
+    @Test
+    void leavesBase64OfOtherTexts() {
+        Random random = new Random(7);
+        String other =
+                Base64.getMimeEncoder().encodeToString(letters(random, 50_000).getBytes(UTF_8));
+
+        assertThat(Redaction.of(List.of("hunter2", "8f3a91c2-payment-service")).apply(other))
+                .isEqualTo(other);
+    }
+
+    /** Among them some that need the last two digits of base64, and several bytes. */
+    private static String letters(Random random, int length) {
+        String letters = "abcxyzABC0189:~>?ÿ€";
+        return random.ints(length, 0, letters.length())
+                .mapToObj(index -> letters.substring(index, index + 1))
+                .collect(Collectors.joining());
     }
 }

@@ -1,6 +1,8 @@
 package io.nonet.cli.command;
 
+import io.nonet.observe.Redaction;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -346,6 +348,12 @@ public final class SecretMask {
             }
             done = Math.max(done, secret.end());
         }
-        return masked.append(word.text().substring(done)).toString();
+        return withoutBase64Of(
+                stored, masked.append(word.text().substring(done)).toString());
+    }
+
+    /** Masks the words of base64 that have one of these values. */
+    public static String withoutBase64Of(Collection<String> values, String text) {
+        return Redaction.of(values).replaceInBase64(text, "[secret:" + BASE64_KEY + "]");
     }
 }

@@ -120,6 +120,7 @@ public final class OutputTail {
             }
         }
         text = SecretMask.text(redaction.apply(COLOUR.matcher(text).replaceAll("")), stored);
+        text = SecretMask.withoutBase64Of(marks.keySet(), text);
         for (String secret : marks.keySet().stream()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList()) {

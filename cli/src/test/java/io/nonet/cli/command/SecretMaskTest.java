@@ -3,6 +3,7 @@ package io.nonet.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.internal.ShellWord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -95,6 +96,15 @@ class SecretMaskTest {
             })
     void leavesWhatIsNoSecret(String text) {
         assertThat(SecretMask.text(text)).isEqualTo(text);
+    }
+
+    @Test
+    void masksAStoredValueInBase64() {
+        List<String> stored = new ArrayList<>();
+        SecretMask.words(List.of("consul", "kv", "put", "db/password", "hunter2-hunter2"), stored);
+
+        assertThat(SecretMask.text("got dXNlcjpodW50ZXIyLWh1bnRlcjI= and b3RoZXI=", stored))
+                .isEqualTo("got [secret:BASE64_KEY] and b3RoZXI=");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
 import java.text.Normalizer;
-import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +38,6 @@ final class Spellings {
         List.copyOf(all).forEach(spelling -> all.add(spelling.replaceAll("\\s+", " ")));
         String inQuery = URLEncoder.encode(text, UTF_8);
         all.addAll(List.of(inQuery, inQuery.replace("+", "%20")));
-        all.add(Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
         return all;
     }
 
