@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         header = "Write a first nonet.yaml for the job files in this folder and below.",
         description = {
             "Examines each job file as nonet try --dry-run does, and notes what it lacks. With that file, nonet try starts all jobs with stand-ins.",
-            "For each template it writes a render command, and runs it on this computer. A template can run code, so on a terminal it asks first. It passes over what Git ignores.",
+            "For each template it writes a render command, and asks whether to run it on this computer, since a template can run code. Without a terminal it runs none. It passes over what Git ignores.",
             "Also writes nonet.schema.json, with which editors complete the keys. Never replaces a file."
         },
         footer = {"  ./nonet init", "  ./nonet init jobs/", "  ./nonet init --schema > nonet.schema.json"})
@@ -49,6 +49,9 @@ public final class InitCommand extends CliCommand {
 
     @Option(names = "--schema", description = "Only print the JSON Schema of nonet.yaml.")
     private boolean onlySchema;
+
+    @Option(names = "--render", description = "Run the render commands of templates without asking.")
+    private boolean render;
 
     @Option(names = "--no-render", description = "Write the render commands of templates, but do not run them.")
     private boolean noRender;
@@ -72,6 +75,9 @@ public final class InitCommand extends CliCommand {
         if (onlySchema) {
             terminal.printRaw(schema.stripTrailing());
             return ExitCode.OK;
+        }
+        if (render && noRender) {
+            throw wrong("expected --render or --no-render, found both");
         }
         Path folder = context.workingDirectory();
         TopologyChoice.defaultFiles(folder).stream().findFirst().ifPresent(existing -> {
@@ -112,14 +118,16 @@ public final class InitCommand extends CliCommand {
     }
 
     private boolean mayRender(List<String> templates) {
-        if (noRender) {
+        if (render || noRender) {
+            return render;
+        }
+        terminal.say("Rendering a template can run its author's code on this computer. Templates:");
+        templates.forEach(name -> terminal.say("  " + VisibleText.of(name)));
+        if (!Terminal.isInteractive()) {
+            terminal.say("There is no terminal to ask on, so none is rendered. --render allows it.");
             return false;
         }
-        terminal.say(
-                "Rendering a template can run its author's code on this computer; --no-render skips that. Templates:");
-        templates.forEach(name -> terminal.say("  " + VisibleText.of(name)));
-        return !Terminal.isInteractive()
-                || terminal.confirms("Render " + HumanText.count(templates.size(), "template") + "?");
+        return terminal.confirms("Render " + HumanText.count(templates.size(), "template") + "?");
     }
 
     private static void create(Path file, String text) {

@@ -20,6 +20,10 @@ import java.util.Optional;
  * @param variables that it gets besides those of this process
  */
 public record Git(Path folder, Map<String, String> variables) {
+    /** A folder from an archive can name programs in its {@code .git}, and even a clone can contain a bare repository that does. */
+    private static final List<String> GIT = List.of(
+            "git", "-c", "core.fsmonitor=", "-c", "core.hooksPath=/dev/null", "-c", "safe.bareRepository=explicit");
+
     /**
      * What it has printed.
      *
@@ -33,7 +37,7 @@ public record Git(Path folder, Map<String, String> variables) {
     }
 
     public Answer run(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("git"));
+        List<String> command = new ArrayList<>(GIT);
         command.addAll(List.of(arguments));
         ProcessBuilder git =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectInput(new File("/dev/null"));

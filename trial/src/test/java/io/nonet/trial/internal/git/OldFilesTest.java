@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,21 @@ class OldFilesTest {
     @AfterEach
     void close() {
         oldFiles.close();
+    }
+
+    @Test
+    void gitRunsNeitherTheMonitorNorTheHooksOfARepository() throws IOException, InterruptedException {
+        Path ran = repository.resolve("ran");
+        Path hook = Files.createDirectories(repository.resolve(".git/hooks")).resolve("post-index-change");
+        Files.writeString(hook, "#!/bin/sh\n: >'" + ran + "'\n");
+        assertThat(hook.toFile().setExecutable(true)).isTrue();
+        git("config", "core.fsmonitor", hook.toString());
+        Git git = new Git(repository, Map.of());
+
+        assertThat(git.run("ls-files", "--cached", "--others").output()).contains("prod.vars");
+        assertThat(git.run("read-tree", "HEAD").hasSucceeded()).isTrue();
+
+        assertThat(ran).doesNotExist();
     }
 
     @Test
