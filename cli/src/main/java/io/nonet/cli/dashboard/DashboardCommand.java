@@ -66,7 +66,7 @@ public final class DashboardCommand extends ClusterCommand {
                 InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, shown))) {
             printAddress.accept(server.address());
             terminal.say("Press Ctrl-C to close the dashboard; the cluster keeps running.");
-            if (open && !Terminal.browse(server.address())) {
+            if (open && !Terminal.browse(server.entrance(shown.directory()).toString())) {
                 terminal.say("Cannot start a browser here. Open the address yourself.");
             }
             // The poller never stops by itself, so this waits until the process ends.

@@ -9,12 +9,15 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.nonet.cli.dashboard.DashboardPoller.DashboardState;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.observe.VisibleText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -41,12 +44,20 @@ final class DashboardServer implements AutoCloseable {
     /** How often to send a line to a page without news. If that fails, the page is closed. */
     private static final long KEEP_ALIVE_SECONDS = 10;
 
+    private static final String ENTRANCE = """
+            <!DOCTYPE html>
+            <meta http-equiv="refresh" content="0; url=%1$s">
+            <a href="%1$s">Open the dashboard</a>
+            """;
+
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     /** The accepted values of the header {@code Host}. */
     private final List<String> hosts;
 
     private final String token;
+
+    private volatile Optional<Path> entrance = Optional.empty();
 
     /**
      * Starts the server.
@@ -80,8 +91,22 @@ final class DashboardServer implements AutoCloseable {
         return "http://" + hosts.get(0) + "/#token=" + token;
     }
 
+    /**
+     * Writes a page that leads to the address, and that only this user can read. A browser gets that, since all users see its command line.
+     * It lies in the cluster's folder, because a browser from Snap has its own {@code /tmp}.
+     */
+    URI entrance(ClusterDirectory directory) {
+        Path file = directory.path().resolve("dashboard-" + server.getAddress().getPort() + ".html");
+        entrance = Optional.of(file);
+        // After Ctrl-C nothing closes this server.
+        file.toFile().deleteOnExit();
+        directory.write(file, ENTRANCE.formatted(address()).getBytes(UTF_8));
+        return file.toUri();
+    }
+
     @Override
     public void close() {
+        entrance.ifPresent(file -> file.toFile().delete());
         server.stop(0);
         threads.shutdownNow();
     }

@@ -3,6 +3,7 @@ package io.nonet.cli.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.dashboard.DashboardPoller.DashboardState;
+import io.nonet.cluster.ClusterDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,11 +12,15 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,6 +47,19 @@ class DashboardServerTest {
                 .contains("<p>page</p>");
         assertThat(address.getQuery()).isNull();
         assertThat(address.getHost()).isEqualTo("127.0.0.1");
+    }
+
+    @Test
+    void leadsABrowserToTheTokenThroughAPrivateFile(@TempDir Path folder) throws IOException {
+        URI entrance = server.entrance(ClusterDirectory.of(folder, "shop"));
+
+        Path file = Path.of(entrance);
+        assertThat(entrance.toString()).doesNotContain(token);
+        assertThat(file).content().contains("url=" + address);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        server.close();
+        assertThat(file).doesNotExist();
     }
 
     @Test
