@@ -7,6 +7,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.Components;
@@ -106,7 +107,7 @@ public final class CertificateRotation {
      * @param lifetime of the new authority and of all certificates
      */
     public void replaceAuthority(Duration lifetime) {
-        Authority next = new Authority(cluster.topology(), now(), lifetime);
+        Authority next = newAuthority(lifetime);
         List<NodeSpec> nodes = cluster.topology().nodes();
         List<String> subjects = new ArrayList<>(Readiness.names(nodes));
         subjects.add("the authority");
@@ -119,6 +120,16 @@ public final class CertificateRotation {
                             signBy(next);
                             trustOnly(next);
                         });
+    }
+
+    /** Creates an authority for the names and the subnet of this cluster. Nobody trusts it yet. */
+    public Authority newAuthority(Duration lifetime) {
+        // Only the provider knows the subnet of a cluster that this process has launched.
+        Topology placed = cluster.provisioner()
+                .find(cluster.name())
+                .flatMap(ProvisionedCluster::topology)
+                .orElseGet(cluster::topology);
+        return new Authority(placed, now(), lifetime);
     }
 
     /** Lets all nodes and the operator trust one more authority, and checks that each agent accepts a client of it. */

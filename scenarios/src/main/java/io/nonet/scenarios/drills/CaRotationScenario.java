@@ -8,6 +8,7 @@ import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
@@ -72,7 +73,7 @@ public record CaRotationScenario(Cluster cluster, Story story) implements Cluste
         try (Drill drill = new Drill(cluster, story)) {
             NodeSpec node = clients().get(2);
             Instant now = cluster.timeline().instant();
-            Authority next = new Authority(cluster.topology(), now, ClusterSecrets.DEFAULT_LIFETIME);
+            Authority next = CertificateRotation.on(cluster).newAuthority(ClusterSecrets.DEFAULT_LIFETIME);
             Identity identity = next.issue(
                     cluster.topology(), node, cluster.machine(node).address(), now, ClusterSecrets.DEFAULT_LIFETIME);
             NodeShell shell = cluster.shell(node);

@@ -1,6 +1,7 @@
 package io.nonet.topology.pki;
 
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.Components;
@@ -43,7 +44,11 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.operator.ContentSigner;
 
-/** The certificate authority of a cluster. It signs the certificates of the nodes and of the operator. */
+/**
+ * The certificate authority of a cluster. It signs the certificates of the nodes and of the operator.
+ *
+ * <p>Users import it into their browsers, so its {@link PermittedNames} keep it from vouching for any other site.
+ */
 public final class Authority {
     private static final int SERIAL_BITS = 128;
     private static final int PEM_LINE = 64;
@@ -56,11 +61,12 @@ public final class Authority {
     private final SecureRandom random = new SecureRandom();
     private final X500Name authority;
     private final KeyPair authorityKeys;
+    private final PermittedNames permitted;
     private final String certificatePem;
     private final Instant expires;
 
     /**
-     * Creates a new one.
+     * Creates a new one, for the subnet that the topology of a launched cluster has.
      *
      * @throws TopologyException if the lifetime is not between a second and ten years
      */
@@ -72,6 +78,16 @@ public final class Authority {
         } catch (GeneralSecurityException e) {
             throw new PkiException("making the key of the certificate authority of cluster " + topology.name(), e);
         }
+        permitted = PermittedNames.of(topology);
+        certificatePem = authorityPem(now, lifetime);
+        expires = now.plus(lifetime);
+    }
+
+    /** One with the name and the key of another, for the subnet that is known by now. */
+    Authority(Authority early, Subnet subnet, Instant now, Duration lifetime) {
+        authority = early.authority;
+        authorityKeys = early.authorityKeys;
+        permitted = early.permitted.and(subnet);
         certificatePem = authorityPem(now, lifetime);
         expires = now.plus(lifetime);
     }
@@ -93,6 +109,7 @@ public final class Authority {
                     keys.generatePublic(new X509EncodedKeySpec(
                             certificate.getSubjectPublicKeyInfo().getEncoded())),
                     keys.generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded())));
+            permitted = PermittedNames.read(certificate);
             certificatePem = pem("CERTIFICATE", certificate.getEncoded());
             expires = certificate.getNotAfter().toInstant();
         } catch (GeneralSecurityException | IOException e) {
@@ -115,7 +132,7 @@ public final class Authority {
     }
 
     /**
-     * Creates a key and a certificate for a node.
+     * Creates a key and a certificate for a node. It has the node's own name only if this authority may vouch for that.
      *
      * @throws TopologyException if the lifetime is not between a second and ten years
      */
@@ -123,6 +140,7 @@ public final class Authority {
         List<String> ofComponents =
                 Components.collect(topology, node, component -> component.certificateNames(topology, node).stream());
         List<String> names = Stream.concat(ofComponents.stream(), Stream.of(node.name(), "localhost"))
+                .filter(permitted::has)
                 .toList();
         return issue(node.name(), names, List.of("127.0.0.1", address), now, lifetime);
     }
@@ -144,6 +162,8 @@ public final class Authority {
         try {
             return signed(certificate(authority, authorityKeys.getPublic(), now, lifetime)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.nameConstraints, true, permitted.constraints())
+                    .addExtension(Extension.extendedKeyUsage, false, bothEnds())
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
         } catch (GeneralSecurityException | IOException e) {
             throw new PkiException("making the certificate of " + authority, e);
@@ -156,11 +176,10 @@ public final class Authority {
         try {
             KeyPair subjectKeys = newKeys();
             var authorityId = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authorityKeys.getPublic());
-            KeyPurposeId[] bothEnds = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
             var certificate = certificate(new X500Name("CN=" + commonName), subjectKeys.getPublic(), now, lifetime)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(bothEnds))
+                    .addExtension(Extension.extendedKeyUsage, false, bothEnds())
                     .addExtension(Extension.authorityKeyIdentifier, false, authorityId)
                     .addExtension(Extension.subjectAlternativeName, false, alternativeNames(dnsNames, ipAddresses));
             String key = pem("PRIVATE KEY", subjectKeys.getPrivate().getEncoded());
@@ -168,6 +187,10 @@ public final class Authority {
         } catch (GeneralSecurityException | IOException e) {
             throw new PkiException("making the certificate of " + commonName, e);
         }
+    }
+
+    private static ExtendedKeyUsage bothEnds() {
+        return new ExtendedKeyUsage(new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth});
     }
 
     private X509v3CertificateBuilder certificate(X500Name subject, PublicKey key, Instant now, Duration lifetime)

@@ -27,7 +27,7 @@ public final class SecretsIssuer {
     private final Topology topology;
     private final Instant now;
     private final Duration lifetime;
-    private final Authority authority;
+    private volatile Authority authority;
     private final Identity operator;
     private final String consulGossipKey = newGossipKey();
     private final String nomadGossipKey = newGossipKey();
@@ -46,7 +46,7 @@ public final class SecretsIssuer {
         this.operator = authority.issueToOperator(topology, now, lifetime);
     }
 
-    /** It signs the certificates. */
+    /** The one that has signed the last certificates. */
     public Authority authority() {
         return authority;
     }
@@ -57,6 +57,7 @@ public final class SecretsIssuer {
      * @throws TopologyException if a node has no address
      */
     public ClusterSecrets issue(Addresses addresses) {
+        authority = new Authority(authority, addresses.subnet(), now, lifetime);
         Map<String, Identity> byNode = new LinkedHashMap<>();
         for (NodeSpec node : topology.nodes()) {
             byNode.put(node.name(), authority.issue(topology, node, addresses.of(node), now, lifetime));

@@ -101,7 +101,8 @@ class ClusterSecretsTest {
         assertThat(authority.getIssuerX500Principal()).isEqualTo(authority.getSubjectX500Principal());
         assertThat(authority.getBasicConstraints()).isZero();
         assertThat(usages(authority)).containsExactlyInAnyOrder(KEY_CERT_SIGN, CRL_SIGN);
-        assertThat(authority.getCriticalExtensionOIDs()).containsExactlyInAnyOrder("2.5.29.15", "2.5.29.19");
+        assertThat(authority.getCriticalExtensionOIDs())
+                .containsExactlyInAnyOrder("2.5.29.15", "2.5.29.19", "2.5.29.30");
         assertThat(authority.getExtensionValue("2.5.29.14")).isNotNull();
     }
 
