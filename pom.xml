@@ -666,7 +666,9 @@
                             <skip>${skipScenarios}</skip>
                             <target unless="skipITs">
                                 <!-- They would pass for this build's, if that is stopped. -->
-                                <delete dir="${project.basedir}/runs" includes="index.html,junit.xml,open-test-report.xml,summary.json,summary.md" quiet="true" />
+                                <delete dir="${project.basedir}/runs" includes="index.html,junit.xml,open-test-report.xml,summary.json,summary.md" quiet="true">
+                                    <contains text="Nonet overwrites this file" />
+                                </delete>
                                 <property name="problemFile" location="${project.build.directory}/prepare.txt" />
                                 <echo file="${problemFile}" message="cluster-tests/prepare has failed; see its output above.${line.separator}${withoutDocker}" />
                                 <!-- The group smoke needs no other images than this class. -->

@@ -40,7 +40,8 @@ record Maintenance(Session session) {
             throw new TopologyException(folder.toString(), "no snapshots", "some")
                     .saying("it has snapshots already; choose another folder, or replace them with --force");
         }
-        session.withSteps(() -> Snapshots.on(cluster()).save(folder));
+        Snapshots snapshots = Snapshots.on(cluster());
+        session.withSteps(session.isForced() ? () -> snapshots.overwrite(folder) : () -> snapshots.save(folder));
         cluster().topology().agents().forEach(agent -> result("Saved " + Snapshots.file(folder, agent)));
     }
 

@@ -229,6 +229,7 @@ class ReportCommandTest {
     @Test
     void saysWhatToDoIfAReportCannotBeWritten() throws IOException {
         Files.createDirectories(folder.resolve("runs/two/report.html/full"));
+        Files.createDirectories(folder.resolve("runs/two/nonet-report.html"));
         assertThat(nonet("report")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(terminal.said()).contains("report.html can't be written", "What to do:", "--output FILE");
     }

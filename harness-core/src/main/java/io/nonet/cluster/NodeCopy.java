@@ -3,6 +3,8 @@ package io.nonet.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.observe.OwnerOnly;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +12,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,8 +20,11 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.tools.tar.TarConstants;
@@ -117,9 +123,15 @@ public final class NodeCopy {
      * @param from an absolute path
      * @return what was left out, since it is neither a file nor a folder
      * @throws NoSuchFileException if the node has nothing there
-     * @throws IOException if the target cannot be written, or the source has more than 2 GiB
+     * @throws IOException if the target cannot be written, or the source has more than 2 GiB; or if it would change a file that is no
+     *     unedited copy, and then nothing is written
      */
     public List<String> download(String from, Path to) throws IOException {
+        return download(from, to, false);
+    }
+
+    /** @param force whether to replace the user's files, too */
+    List<String> download(String from, Path to, boolean force) throws IOException {
         if (!machine.exec(LIMIT, List.of("test", "-e", from)).succeeded()) {
             throw new NoSuchFileException(machine.node().name() + ":" + from);
         }
@@ -147,45 +159,95 @@ public final class NodeCopy {
                     out.write(Base64.getDecoder().decode(run("cannot read " + from, script, packed)));
                 }
             }
-            try (InputStream stream = Files.newInputStream(archive)) {
-                return unpack(stream, target);
-            }
+            return unpack(archive, target, force);
         } finally {
             Files.delete(archive);
             remove(packed);
         }
     }
 
-    /** Gives the archive's first entry the target's path. Tasks write to a node, so no name in it is trusted. */
-    static List<String> unpack(InputStream archive, Path target) throws IOException {
+    /** Checks all places before it writes to the first. A file of the user that has the same content stays untouched. */
+    static List<String> unpack(Path archive, Path target, boolean force) throws IOException {
+        Set<Path> equal = new HashSet<>();
+        forEachEntry(archive, target, (entry, content, path) -> {
+            if (entry.isDirectory()) {
+                if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(path)) {
+                    throw new ForeignFileException(path);
+                }
+            } else if (!force && !OutputFile.isFreeForCopy(path)) {
+                if (!hasContent(path, content)) {
+                    throw new ForeignFileException(path);
+                }
+                equal.add(path);
+            }
+        });
+        return forEachEntry(archive, target, (entry, content, path) -> {
+            if (entry.isDirectory()) {
+                OwnerOnly.createFolders(path);
+            } else if (!equal.contains(path)) {
+                write(content, path, (entry.getMode() & 0100) != 0);
+            }
+        });
+    }
+
+    private interface EntryAction {
+        void run(TarEntry entry, InputStream content, Path path) throws IOException;
+    }
+
+    /**
+     * Gives the archive's first entry the target's path. Tasks write to a node, so no name in it is trusted.
+     *
+     * @return the names that were left out
+     */
+    private static List<String> forEachEntry(Path archive, Path target, EntryAction action) throws IOException {
         List<String> leftOut = new ArrayList<>();
         Path root = target.toAbsolutePath().normalize();
-        TarInputStream tar = new TarInputStream(archive, UTF_8.name());
-        Path first = null;
-        for (TarEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-            Path name = Path.of("/", entry.getName()).normalize();
-            first = first == null ? name : first;
-            Path path = root.resolve(first.relativize(name)).normalize();
-            if (!name.startsWith(first) || (entry.getLinkFlag() != TarConstants.LF_NORMAL && !entry.isDirectory())) {
-                leftOut.add(entry.getName().replaceFirst("^\\./", ""));
-            } else if (entry.isDirectory()) {
-                OwnerOnly.createFolders(path);
-            } else {
-                Path part = Files.createTempFile(path.resolveSibling(".").normalize(), ".nonet-", ".part");
-                try {
-                    try (OutputStream out = Files.newOutputStream(part)) {
-                        tar.transferTo(out);
-                    }
-                    if ((entry.getMode() & 0100) != 0) {
-                        Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwx------"));
-                    }
-                    Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
-                } finally {
-                    Files.deleteIfExists(part);
+        try (TarInputStream tar = new TarInputStream(Files.newInputStream(archive), UTF_8.name())) {
+            Path first = null;
+            for (TarEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                Path name = Path.of("/", entry.getName()).normalize();
+                first = first == null ? name : first;
+                if (!name.startsWith(first)
+                        || (entry.getLinkFlag() != TarConstants.LF_NORMAL && !entry.isDirectory())) {
+                    leftOut.add(entry.getName().replaceFirst("^\\./", ""));
+                } else {
+                    action.run(entry, tar, root.resolve(first.relativize(name)).normalize());
                 }
             }
         }
         return leftOut;
+    }
+
+    private static boolean hasContent(Path file, InputStream content) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream own = Files.newInputStream(file)) {
+            byte[] chunk;
+            do {
+                chunk = content.readNBytes(CHUNK_BYTES);
+                if (!Arrays.equals(chunk, own.readNBytes(CHUNK_BYTES))) {
+                    return false;
+                }
+            } while (chunk.length > 0);
+            return true;
+        }
+    }
+
+    private static void write(InputStream content, Path file, boolean isExecutable) throws IOException {
+        Path part = Files.createTempFile(file.resolveSibling(".").normalize(), ".nonet-", ".part");
+        try {
+            try (OutputStream out = Files.newOutputStream(part)) {
+                content.transferTo(out);
+            }
+            if (isExecutable) {
+                Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwx------"));
+            }
+            OutputFile.markCopy(part);
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
     }
 
     static String temporary() {

@@ -6,6 +6,8 @@ import io.nonet.client.Member;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -82,11 +84,36 @@ public final class Snapshots {
     }
 
     /**
-     * Saves both systems in a folder, which is created. Only you can read the files. Replaces earlier ones.
+     * Saves both systems in a folder, which is created. Only you can read the files. Replaces only those that Nonet has saved.
      *
+     * @throws TopologyException if the folder has other snapshots or keys; nothing was written
      * @throws EnvironmentUnusableException if a system has no leader, or the folder cannot be written
      */
     public void save(Path folder) {
+        requireNoForeignFiles(folder);
+        overwrite(folder);
+    }
+
+    /** A restored cluster has keys of the same names as production, whose keystore may be in the folder. */
+    static void requireNoForeignFiles(Path folder) {
+        List<Path> files = new ArrayList<>();
+        Stream.of(Agent.values()).forEach(agent -> files.add(file(folder, agent)));
+        Path keystore = folder.resolve(KEYSTORE);
+        try (Stream<Path> keys = Files.isDirectory(keystore) ? Files.list(keystore) : Stream.of(keystore)) {
+            keys.forEach(files::add);
+            for (Path file : files) {
+                if (!OutputFile.isFreeForCopy(file)) {
+                    throw new TopologyException(folder.toString(), "only Nonet's snapshots", file.toString())
+                            .saying(new ForeignFileException(file).getMessage());
+                }
+            }
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unwritable("write to " + folder, e);
+        }
+    }
+
+    /** Saves both systems, and replaces any snapshots that the folder has. */
+    public void overwrite(Path folder) {
         cluster.systems().forEach(procedure::leader);
         try {
             OwnerOnly.createFolders(folder);
@@ -101,13 +128,13 @@ public final class Snapshots {
                             && !NomadRestore.keys(cluster, leader).isEmpty()) {
                         cluster.shell(leader).asCommand("copy " + NomadRestore.KEYSTORE + " to a safe place", () -> {
                             try {
-                                copy.download(NomadRestore.KEYSTORE, folder);
+                                copy.download(NomadRestore.KEYSTORE, folder, true);
                             } catch (IOException e) {
                                 throw EnvironmentUnusableException.unwritable("write to " + folder, e);
                             }
                         });
                     }
-                    copy.download(there, part(folder, system.agent()));
+                    copy.download(there, part(folder, system.agent()), true);
                 } finally {
                     copy.remove(there);
                 }

@@ -3,6 +3,8 @@ package io.nonet.cluster;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.topology.internal.VaultServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +19,10 @@ record VaultStorage(Cluster cluster, Path folder) {
     private static final String FILES = DATA + " " + VaultServer.UNSEAL_REQUEST.substring(1);
 
     void save() throws IOException {
+        Path token = folder.resolve(TOKEN);
+        if (!OutputFile.isFreeForCopy(token)) {
+            throw new ForeignFileException(token);
+        }
         Machine machine = cluster.vault().machine();
         NodeCopy copy = NodeCopy.on(cluster, machine.node());
         String there = NodeCopy.temporary();
@@ -29,8 +35,9 @@ record VaultStorage(Cluster cluster, Path folder) {
                     machine.services().resume(Service.VAULT);
                 }
             });
-            OwnerOnly.write(folder.resolve(TOKEN), cluster.vault().token().getBytes(StandardCharsets.UTF_8));
             copy.download(there, folder.resolve(ARCHIVE));
+            OwnerOnly.write(token, cluster.vault().token().getBytes(StandardCharsets.UTF_8));
+            OutputFile.markCopy(token);
         } finally {
             copy.remove(there);
         }

@@ -9,6 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -19,6 +20,8 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,7 @@ import java.util.stream.Stream;
 public final class RunFolder {
     private static final String RUN_FILE = "run.json";
     private static final String LATEST = "latest";
+    private static final Pattern RUN_ID = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z-[\\w.-]+");
     private static final int NAME_LIMIT = 80;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -46,6 +50,13 @@ public final class RunFolder {
             /open-test-report.xml
             /summary.json
             /summary.md
+            /nonet-latest
+            /nonet-index.html
+            /nonet-jobs.html
+            /nonet-junit.xml
+            /nonet-open-test-report.xml
+            /nonet-summary.json
+            /nonet-summary.md
             """;
 
     private final Path path;
@@ -83,8 +94,12 @@ public final class RunFolder {
     }
 
     private static void keepOutOfGit(Path runs) throws IOException {
+        // What is there before the first run is the user's, and Git must go on seeing it.
+        String ignored = IGNORED.lines()
+                .filter(line -> !Files.exists(runs.resolve(line.substring(1)), LinkOption.NOFOLLOW_LINKS))
+                .collect(Collectors.joining("\n", "", "\n"));
         try {
-            Files.writeString(runs.resolve(".gitignore"), IGNORED, StandardOpenOption.CREATE_NEW);
+            Files.writeString(runs.resolve(".gitignore"), ignored, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException expected) {
             // That of an earlier run, or the user's.
         }
@@ -92,7 +107,33 @@ public final class RunFolder {
 
     /** The folder of the newest run; empty if there is none. */
     public static Optional<Path> latest(Path runs) {
-        Path latest = runs.resolve(LATEST);
+        // The user's own link may lead to a run, too.
+        return pointer(runs).flatMap(latest -> follow(runs, latest)).or(() -> follow(runs, runs.resolve(LATEST)));
+    }
+
+    /** Where {@code latest} is or goes: {@code nonet-latest} if the user has something of that name, and nowhere if of both. */
+    private static Optional<Path> pointer(Path runs) {
+        return Stream.of(LATEST, "nonet-" + LATEST)
+                .map(runs::resolve)
+                .filter(RunFolder::isFreeForPointer)
+                .findFirst();
+    }
+
+    private static boolean isFreeForPointer(Path file) {
+        try {
+            if (Files.isSymbolicLink(file)) {
+                return RUN_ID.matcher(Files.readSymbolicLink(file).toString()).matches();
+            }
+            return !Files.exists(file)
+                    || (Files.isRegularFile(file)
+                            && Files.size(file) <= 2 * NAME_LIMIT
+                            && RUN_ID.matcher(Files.readString(file).strip()).matches());
+        } catch (IOException e) {
+            return !Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+        }
+    }
+
+    private static Optional<Path> follow(Path runs, Path latest) {
         try {
             Path folder = Files.isRegularFile(latest)
                     ? runs.resolve(Files.readString(latest).strip())
@@ -201,13 +242,15 @@ public final class RunFolder {
         try (Stream<Path> others = Files.list(runs)) {
             Files.deleteIfExists(runFile());
             Files.delete(path);
-            Optional<Path> newest = others.filter(
-                            other -> !other.endsWith(LATEST) && Files.exists(other.resolve(RUN_FILE)))
+            Optional<Path> newest = others.filter(other ->
+                            RUN_ID.matcher(String.valueOf(other.getFileName())).matches()
+                                    && Files.exists(other.resolve(RUN_FILE)))
                     .max(Comparator.naturalOrder());
+            Optional<Path> latest = pointer(runs);
             if (newest.isPresent()) {
                 setLatest(runs, newest.get(), Files::createSymbolicLink);
-            } else {
-                Files.deleteIfExists(runs.resolve(LATEST));
+            } else if (latest.isPresent()) {
+                Files.deleteIfExists(latest.get());
             }
         } catch (IOException e) {
             throw new RunFileException(path, "can't delete the run: " + FileErrors.reason(e), e);
@@ -238,6 +281,10 @@ public final class RunFolder {
      * The change is atomic: there is always an old or a new {@code latest}.
      */
     static void setLatest(Path runs, Path folder, LinkCreator links) throws IOException {
+        Optional<Path> latest = pointer(runs);
+        if (latest.isEmpty()) {
+            return;
+        }
         Path name = folder.getFileName();
         // Unique, so that simultaneous commands do not use the same temporary file.
         Path temporary = runs.resolve("." + LATEST + "-" + UUID.randomUUID());
@@ -247,7 +294,7 @@ public final class RunFolder {
             // On Windows, only some users may create links.
             Files.writeString(temporary, name + "\n");
         }
-        Files.move(temporary, runs.resolve(LATEST), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary, latest.get(), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Creates a symbolic link. Tests replace this to simulate a file system without links. */

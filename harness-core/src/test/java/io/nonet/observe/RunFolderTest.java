@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
@@ -119,6 +120,31 @@ class RunFolderTest {
             assertThat(runs.resolve("latest")).isRegularFile().hasContent(folder.runId());
             assertThat(RunFolder.latest(runs)).contains(folder.path());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "link", "folder"})
+    void keepsTheUsersOwnLatest(String kind) throws IOException {
+        Path mine = Files.createDirectories(runs).resolve("latest");
+        switch (kind) {
+            case "file" -> Files.writeString(mine, "v1.2\n");
+            case "link" -> Files.createSymbolicLink(mine, Path.of("experiment-7"));
+            default -> Files.createDirectory(mine);
+        }
+        Object identity = identity(mine);
+
+        RunFolder run = RunFolder.create(runs, "a", NOON);
+        assertThat(RunFolder.latest(runs)).contains(run.path().toRealPath());
+        run.delete();
+
+        assertThat(identity(mine)).isEqualTo(identity);
+        assertThat(Files.readAllLines(runs.resolve(".gitignore")))
+                .contains("/summary.md")
+                .doesNotContain("/latest");
+    }
+
+    private static Object identity(Path file) throws IOException {
+        return Files.readAttributes(file, "fileKey,lastModifiedTime", LinkOption.NOFOLLOW_LINKS);
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.nonet.reports;
 
-import io.nonet.observe.OwnerOnly;
 import io.nonet.observe.RunFileException;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFormat;
+import io.nonet.observe.internal.SummaryFile;
 import io.nonet.reports.html.IndexView;
 import io.nonet.reports.html.Page;
 import io.nonet.reports.machine.JunitXml;
@@ -13,7 +15,6 @@ import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.UnusableFolderException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,10 +25,9 @@ import java.util.Optional;
 
 /**
  * Writes report files: the page of a single run, or the reports of all runs of a {@code mvn verify} or {@code nonet scenario run} and an
- * index page with links to them.
+ * index page with links to them. If the user has a file of such a name, that stays, and Nonet's gets the prefix {@code nonet-}.
  */
 public final class RunIndex {
-    public static final String PAGE = "index.html";
 
     private final Path folder;
     private final List<IndexView.Row> rows = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class RunIndex {
      * @throws UnusableFolderException when the file cannot be written
      */
     public static Path writePage(Path runFile, RunReport run) {
-        return write(runFile.resolveSibling("report.html"), Page.ofRun(run));
+        return write(runFile.resolveSibling("report.html"), OutputFormat.HTML, Page.ofRun(run));
     }
 
     /**
@@ -110,20 +110,22 @@ public final class RunIndex {
 
     private Path write(String title) {
         List<RunReport> runs = rows.stream().map(IndexView.Row::run).toList();
-        write(folder.resolve("summary.json"), SummaryJson.write(runs, unreadable));
-        write(folder.resolve("summary.md"), Markdown.write(runs, unreadable));
-        write(folder.resolve("junit.xml"), JunitXml.write(runs, unreadable));
-        write(folder.resolve("open-test-report.xml"), OpenTestReport.write(runs, unreadable));
+        write(SummaryFile.JSON, SummaryJson.write(runs, unreadable));
+        write(SummaryFile.MARKDOWN, Markdown.write(runs, unreadable));
+        write(SummaryFile.JUNIT, JunitXml.write(runs, unreadable));
+        write(SummaryFile.OPEN_TEST_REPORT, OpenTestReport.write(runs, unreadable));
         List<String> problems = unreadable.stream().map(UnreadableRun::problem).toList();
         rows.sort(Comparator.comparing(IndexView.Row::run, RunReport.WORST_FIRST));
-        return write(folder.resolve(PAGE), Page.ofRuns(new IndexView(title, rows, problems)));
+        return write(SummaryFile.INDEX, Page.ofRuns(new IndexView(title, rows, problems)));
     }
 
-    /** Writes or replaces a file, and returns it. */
-    static Path write(Path file, String text) {
+    private Path write(SummaryFile file, String text) {
+        return write(file.in(folder), file.format(), text);
+    }
+
+    private static Path write(Path file, OutputFormat format, String text) {
         try {
-            OwnerOnly.write(file, text.getBytes(StandardCharsets.UTF_8));
-            return file;
+            return OutputFile.writeDefault(file, format, text);
         } catch (IOException e) {
             String remedy = "Check the permissions and the free space of its folder, or write a single report elsewhere"
                     + " with nonet report --output FILE.";

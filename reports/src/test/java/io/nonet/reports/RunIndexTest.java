@@ -105,7 +105,7 @@ class RunIndexTest {
                         TestingRun.withTextEverywhere("x" + TestingRun.CONTROL_CHARACTERS)
                                 .write(run),
                         broken));
-        for (String file : List.of(RunIndex.PAGE, "summary.json", "summary.md", "junit.xml", "open-test-report.xml")) {
+        for (String file : List.of("index.html", "summary.json", "summary.md", "junit.xml", "open-test-report.xml")) {
             String written = Files.readString(folder.resolve(file));
             assertThat(TestingRun.controlCharacters(written)).as(file).isEmpty();
             assertThat(written).as(file).contains("m\\u061c", "\\u2069");
@@ -116,6 +116,7 @@ class RunIndexTest {
     void continuesAfterARunWhosePageCannotBeWritten() throws IOException {
         Path stuck = run("a-stuck", Verdict.PASSED);
         Files.createDirectories(folder.resolve("a-stuck/report.html/full"));
+        Files.createDirectories(folder.resolve("a-stuck/nonet-report.html"));
         Path index = RunIndex.writeReports(folder, "all", List.of(stuck, run("b-passes", Verdict.PASSED)))
                 .orElseThrow();
         assertThat(index).content().contains("a-stuck/report.html can't be written", "1 passed");
@@ -142,7 +143,7 @@ class RunIndexTest {
                 .inheritIO()
                 .start();
         assertThat(java.waitFor()).isZero();
-        assertThat(folder.resolve(RunIndex.PAGE))
+        assertThat(folder.resolve("index.html"))
                 .content()
                 .contains("a-large/run.json needs more memory than the ", "-Xmx2g", "b-passes/report.html");
     }

@@ -14,6 +14,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
@@ -84,6 +85,42 @@ public final class HouseRules {
     public static final ArchRule okHttpIsTheOnlyHttpClient = noClasses()
             .should()
             .dependOnClassesThat(resideInAPackage("java.net.http").or(assignableTo(URLConnection.class)));
+
+    /**
+     * The classes that may write, move or delete a file. Whatever lies among the user's files goes through {@code OutputFile}; add a class
+     * here only if it keeps to a folder of Nonet's own.
+     */
+    private static final String WRITERS = String.join(
+            "|",
+            // The mechanism, and those that ask it first.
+            "OutputFile|OwnerOnly|NodeCopy|Snapshots|VaultStorage",
+            // What the user asks for: init creates only new files, and --fix --write changes a job file.
+            "InitCommand|OriginalFile",
+            // The folder of a run.
+            "RunFolder|RunFile|KeptRun|Gathering|InputCopy|SavedLog",
+            // The folder of a cluster.
+            "ClusterDirectory|IgnoredFolder|LocalState|OperatorKey|SshAccess|HoldTunnelsCommand",
+            // The cache, and the state of droplets.
+            "UnfinishedFile|AgentBinaries|HashicorpReleases|MachineImage|UploadedPrograms|Budget|Journal",
+            // Temporary files.
+            "TemporaryFolder|ErrorReporter|UserCheck|OpenTestReport|ModuleExcerpt|SoundJob");
+
+    @ArchTest
+    public static final ArchRule noFileOfTheUserIsOverwritten = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(" + WRITERS + ")(\\$.*)?")
+            .should()
+            .accessTargetWhere(describe("writes, moves or deletes a file", HouseRules::changesAFile));
+
+    private static boolean changesAFile(JavaAccess<?> access) {
+        boolean onlyReads = access.getTarget().getFullName().endsWith("copy(java.nio.file.Path, java.io.OutputStream)");
+        return !onlyReads
+                && (access.getTargetOwner().getName() + "." + access.getName())
+                        .matches(
+                                "java\\.nio\\.file\\.Files\\.(write.*|delete.*|move|copy|newOutputStream|newBufferedWriter|newByteChannel)"
+                                        + "|java\\.io\\.File\\.(delete.*|renameTo)|java\\.io\\.(FileWriter|RandomAccessFile)\\.<init>"
+                                        + "|java\\.nio\\.channels\\.FileChannel\\.open|.*\\.OwnerOnly\\.(write|replace)");
+    }
 
     /** For modules that take all times from the timeline. */
     public static final ArchRule momentsComeFromTheTimeline =

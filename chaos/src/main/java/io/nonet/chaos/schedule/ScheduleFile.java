@@ -1,5 +1,6 @@
 package io.nonet.chaos.schedule;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -28,6 +29,8 @@ public final class ScheduleFile {
 
     private ScheduleFile() {}
 
+    /** A file of {@code --save} has its checksum in a comment. */
+    @JsonIgnoreProperties("comment")
     private record Content(String schema, long seed, List<Schedule.Entry> entries) {}
 
     /** The JSON text of a schedule, with a line feed at its end. */

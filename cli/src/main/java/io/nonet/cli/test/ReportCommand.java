@@ -11,6 +11,10 @@ import io.nonet.cli.export.Export;
 import io.nonet.cli.record.ClusterRuns;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.RunFileException;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFile.ForeignFileException;
+import io.nonet.observe.internal.OutputFormat;
+import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.reports.Comparison;
 import io.nonet.reports.KnownRuns;
@@ -21,6 +25,7 @@ import io.nonet.reports.model.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +56,6 @@ import picocli.CommandLine.ParentCommand;
             "  ./nonet report compare RUN latest"
         })
 public final class ReportCommand extends CliCommand {
-    /** In bytes; more than a full record gives. */
-    private static final long LARGEST_EXPORT = 128L << 20;
-
     /** Each {@link ReportFormat}, and the two replays. */
     public enum Format {
         HTML,
@@ -110,6 +112,14 @@ public final class ReportCommand extends CliCommand {
         if (output != null && isSameFile(output, found)) {
             throw wrong("--output: expected another file than the run's own record, found " + output);
         }
+        if (output != null && !force) {
+            try {
+                outputFile(output).requireWritable();
+            } catch (IOException e) {
+                throw wrong("--output: " + FileErrors.reason(e)
+                        + (e instanceof ForeignFileException ? ", or add --force" : ""));
+            }
+        }
         ClusterRuns.gather(context, found);
         if (format == Format.SH || format == Format.JAVA) {
             export(found);
@@ -142,37 +152,35 @@ public final class ReportCommand extends CliCommand {
     }
 
     private void export(Path runFile) {
-        if (output != null && !force && !isReplaceable(output)) {
-            throw wrong("--output: " + output + " was edited or is not an export, so it stays as it is."
-                    + " Choose another file, or add --force to overwrite it");
-        }
         Export export = format == Format.SH
                 ? Export.script(runFile)
                 : Export.test(runFile, output == null ? Path.of("/IncidentTest.java") : output);
         export.notes().forEach(note -> terminal.say("nonet: " + note));
-        String text = ExportChecksum.addTo(export.text(), format == Format.SH ? "#" : "//");
         if (output == null) {
-            terminal.printExactly(text.getBytes(UTF_8));
+            terminal.printExactly(outputFormat().withChecksum(export.text()).getBytes(UTF_8));
             return;
         }
         boolean isNew = !Files.exists(output);
-        write(output, text);
+        write(output, export.text());
         if (isNew && format == Format.SH && !output.toFile().setExecutable(true)) {
             terminal.say("nonet: cannot make the script executable; run it with sh");
         }
         terminal.printRaw(output.toAbsolutePath().normalize().toString());
     }
 
-    /** Nothing is lost in an empty file, or in a device such as {@code /dev/stdout}. */
-    private static boolean isReplaceable(Path file) {
-        try {
-            return !Files.isRegularFile(file)
-                    || Files.size(file) == 0
-                    || (Files.size(file) <= LARGEST_EXPORT
-                            && ExportChecksum.isUnedited(new String(Files.readAllBytes(file), UTF_8)));
-        } catch (IOException e) {
-            throw new WrongFileException("--output: cannot read " + file + ": " + FileErrors.reason(e), e);
-        }
+    private OutputFormat outputFormat() {
+        return switch (format) {
+            case HTML -> OutputFormat.HTML;
+            case JSON -> OutputFormat.JSON;
+            case MD -> OutputFormat.MARKDOWN;
+            case JUNIT, OPEN_TEST_REPORTING -> OutputFormat.XML;
+            case SH -> OutputFormat.SHELL;
+            case JAVA -> OutputFormat.JAVA;
+        };
+    }
+
+    private OutputFile outputFile(Path file) {
+        return OutputFile.named(file, outputFormat(), context.environment());
     }
 
     private static boolean isSameFile(Path one, Path other) {
@@ -184,10 +192,14 @@ public final class ReportCommand extends CliCommand {
         }
     }
 
-    private static Path write(Path file, String text) {
+    private Path write(Path file, String text) {
         try {
-            // Unlike Files.writeString, getBytes accepts half of a surrogate pair, which a log may contain.
-            return Files.write(file, text.getBytes(UTF_8));
+            if (force) {
+                outputFile(file).overwrite(text);
+            } else {
+                outputFile(file).write(text);
+            }
+            return file;
         } catch (IOException e) {
             throw new WrongFileException("--output: cannot write " + file + ": " + FileErrors.reason(e), e);
         }
@@ -289,8 +301,17 @@ public final class ReportCommand extends CliCommand {
         public Integer call() {
             report.warnOfIgnoredOptions("all");
             Path runs = context.workingDirectory().resolve(folder);
-            Path page = RunIndex.writeReports(runs, "all runs in " + folder, new KnownRuns(runs).since(""))
-                    .orElseThrow(() -> wrong("FOLDER: expected a folder with runs, found none in " + runs));
+            List<Path> runFiles = new KnownRuns(runs).since("");
+            if (runFiles.isEmpty()) {
+                throw wrong("FOLDER: expected a folder with runs, found none in " + runs);
+            }
+            for (SummaryFile file : SummaryFile.OF_RUNS) {
+                if (!OutputFile.isFreeForDefault(file.in(runs), file.format())) {
+                    throw wrong("FOLDER: " + new ForeignFileException(file.in(runs)).getMessage());
+                }
+            }
+            Path page = RunIndex.writeReports(runs, "all runs in " + folder, runFiles)
+                    .orElseThrow();
             terminal.printRaw(page.toString());
             return ExitCode.OK;
         }

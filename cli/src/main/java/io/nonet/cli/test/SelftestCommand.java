@@ -1,7 +1,6 @@
 package io.nonet.cli.test;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
@@ -13,6 +12,8 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.ClusterRun;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFormat;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import java.io.IOException;
@@ -68,10 +69,15 @@ public final class SelftestCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        Path file = context.workingDirectory().resolve(output);
-        Path folder = requireNonNullElse(file.getParent(), file);
-        if (Files.isDirectory(file) || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
+        Path path = context.workingDirectory().resolve(output);
+        if (Files.isDirectory(path) || !Files.isDirectory(path.resolveSibling(""))) {
             throw wrong("--output: expected a file in a folder that you may write to, found " + output);
+        }
+        OutputFile file = OutputFile.named(path, OutputFormat.JSON, context.environment());
+        try {
+            file.requireWritable();
+        } catch (IOException e) {
+            throw wrong("--output: " + FileErrors.reason(e));
         }
         List<String> shape = options.choice().shapeWords().stream()
                 .filter(word -> !word.matches("--vault.*|--connect"))
@@ -95,16 +101,17 @@ public final class SelftestCommand extends CliCommand {
                 .filter(release -> release.standing() == Release.Standing.DOUBTFUL)
                 .flatMap(release -> release.warning().stream())
                 .toList());
-        // An earlier result would pass for that of a selftest that is stopped.
-        if (Files.isRegularFile(file)) {
-            write(file, "");
+        try {
+            file.emptyEarlier();
+        } catch (IOException e) {
+            throw unwritable(e);
         }
         RunProgress.logNoFailures();
         RunProgress progress = new RunProgress(terminal);
         return TestInterrupt.guard(context, Optional.empty(), progress::silence, () -> run(topology, file, progress));
     }
 
-    private int run(Topology topology, Path file, RunProgress progress) {
+    private int run(Topology topology, OutputFile file, RunProgress progress) {
         String command =
                 ("./nonet selftest " + HumanText.commandLine(options.choice().words(topology))).strip();
         try (ClusterRun run = ClusterRun.begin(
@@ -112,7 +119,11 @@ public final class SelftestCommand extends CliCommand {
             SelftestReport report = Selftest.run(context, topology, run, progress::say);
             String text = report.json().toPrettyString();
             (json ? List.of(text) : report.lines()).forEach(terminal::print);
-            write(file, text + "\n");
+            try {
+                file.write(text);
+            } catch (IOException e) {
+                throw unwritable(e);
+            }
             progress.say("Results without secrets and names: " + output);
             if (report.verdict() != Verdict.PASSED) {
                 progress.say("The run and the nodes' logs: " + run.folder().path());
@@ -122,14 +133,10 @@ public final class SelftestCommand extends CliCommand {
         }
     }
 
-    private static void write(Path file, String text) {
-        try {
-            Files.writeString(file, text);
-        } catch (IOException e) {
-            throw new EnvironmentUnusableException(
-                    "Cannot write the results: " + FileErrors.fileAndReason(e),
-                    "Choose another file with --output.",
-                    e);
-        }
+    private static EnvironmentUnusableException unwritable(IOException cause) {
+        return new EnvironmentUnusableException(
+                "Cannot write the results: " + FileErrors.fileAndReason(cause),
+                "Choose another file with --output.",
+                cause);
     }
 }

@@ -25,6 +25,8 @@ import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.SoleUse;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFormat;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.StepPrinter;
@@ -33,7 +35,6 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.pki.ClusterSecrets;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,6 +167,9 @@ public final class TortureCommand extends ClusterCommand {
             // Checks the options before it connects to the cluster.
             schedule(Topology.nineNodes());
         }
+        if (save != null) {
+            requireSavable(save);
+        }
         Topology topology = options.choice().areGiven()
                 ? newTopology()
                 : context.open(name()).topology();
@@ -260,10 +264,18 @@ public final class TortureCommand extends ClusterCommand {
         }
     }
 
+    private void requireSavable(Path target) {
+        try {
+            OutputFile.named(target, OutputFormat.SCHEDULE, Map.of()).requireWritable();
+        } catch (IOException e) {
+            throw wrong("--save: " + FileErrors.reason(e));
+        }
+    }
+
     /** Writes a schedule to a file for the option {@code --schedule}. */
     static void write(Path file, Schedule schedule) {
         try {
-            Files.writeString(file, ScheduleFile.text(schedule));
+            OutputFile.named(file, OutputFormat.SCHEDULE, Map.of()).write(ScheduleFile.text(schedule));
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
                     "Cannot write " + file + ": " + FileErrors.reason(e),

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.schedule.Schedule;
-import io.nonet.chaos.schedule.ScheduleFile;
 import io.nonet.chaos.schedule.ScheduleFileException;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
@@ -113,7 +112,6 @@ class TortureScheduleTest {
                         new ProcessFault(node, Service.CONSUL, ProcessFault.Action.KILL)))
                 .toList();
         TortureCommand.write(folder.resolve("x.json"), new Schedule(1, entries));
-        assertThat(folder.resolve("x.json")).content().isEqualTo(ScheduleFile.text(new Schedule(1, entries)));
         return "x.json";
     }
 

@@ -6,6 +6,8 @@ import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.OutputFormat;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.fit.ClusterFit;
@@ -18,7 +20,6 @@ import io.nonet.topology.file.TopologyFile;
 import io.nonet.trial.internal.run.OldVersions;
 import io.nonet.trial.internal.run.ParsedJobs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -57,10 +58,22 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
         }
     }
 
-    /** Refuses them if the user has chosen the clients. */
+    /** Refuses them if the user has chosen the clients, or if the topology could not be saved. */
     public void requireUsable(Topology base) {
         if (!choice.leavesClientsOpen()) {
             requireNoOptions(base, base.like().isPresent() ? "with --like" : "with a topology file of your own");
+        }
+        requireSavable();
+    }
+
+    /** Refuses a target of {@code --save-topology} that is the user's file, or cannot be written. */
+    public void requireSavable() {
+        if (settings.has(SAVE_TOPOLOGY)) {
+            try {
+                savedTopology().requireWritable();
+            } catch (IOException e) {
+                throw SAVE_TOPOLOGY.wrong(FileErrors.reason(e));
+            }
         }
     }
 
@@ -158,22 +171,20 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
         return launched;
     }
 
+    private OutputFile savedTopology() {
+        Path file = host.folder().resolve(settings.path(SAVE_TOPOLOGY).orElseThrow());
+        return OutputFile.named(file, OutputFormat.TOPOLOGY, host.environment());
+    }
+
     /** Does nothing without {@code --save-topology}. Replaces only a file that it has written. */
     public void save(Topology topology, String job) {
         if (!settings.has(SAVE_TOPOLOGY)) {
             return;
         }
         Path saveTo = settings.path(SAVE_TOPOLOGY).orElseThrow();
-        Path file = host.folder().resolve(saveTo);
         try {
-            if (Files.isRegularFile(file)
-                    && Files.size(file) > 0
-                    && !InputFile.text(file).startsWith(SAVED)) {
-                throw SAVE_TOPOLOGY.wrong(saveTo + " exists, and was not written by Nonet; choose another file");
-            }
-            Files.writeString(
-                    file,
-                    SAVED + job.replaceAll(".*/|\\p{Cc}", "") + ".\n"
+            savedTopology()
+                    .write(SAVED + job.replaceAll(".*/|\\p{Cc}", "") + ".\n"
                             + TopologyFile.write(
                                     topology.withName(Topology.nineNodes().name())));
             host.say("nonet: wrote " + saveTo);

@@ -9,6 +9,8 @@ import io.nonet.observe.RunFileReader;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.reports.RunIndex;
@@ -29,9 +31,6 @@ import org.awaitility.core.ConditionTimeoutException;
  * green after an interrupt. If they cannot be written, it prints a message: the results are valid without them. Thread-safe.
  */
 public final class CommandReport implements AutoCloseable {
-    private static final List<String> FILES =
-            List.of(RunIndex.PAGE, "jobs.html", "junit.xml", "open-test-report.xml", "summary.json", "summary.md");
-
     /** For the runs to record the interrupt. One that takes longer is reported as incomplete. */
     private static final Duration TO_END = Duration.ofSeconds(10);
 
@@ -50,12 +49,9 @@ public final class CommandReport implements AutoCloseable {
 
     /** For a command that has long work to do before its first run, during which it may be stopped. */
     public static void removeEarlier(Host host) {
-        for (String name : FILES) {
-            Path file = runs(host).resolve(name);
+        for (SummaryFile file : SummaryFile.values()) {
             try {
-                if (Files.isRegularFile(file)) {
-                    Files.deleteIfExists(file);
-                }
+                OutputFile.deleteDefault(file.in(runs(host)), file.format());
             } catch (IOException e) {
                 host.say("nonet: cannot remove the report of an earlier run: " + FileErrors.fileAndReason(e));
             }
@@ -79,6 +75,7 @@ public final class CommandReport implements AutoCloseable {
     private Optional<Path> writeAll() {
         try {
             Optional<Path> index = RunIndex.writeReports(runs(host), title, List.copyOf(runFiles));
+            index.ifPresent(written -> tellOtherNames());
             if (runFiles.size() != 1) {
                 return index;
             }
@@ -88,6 +85,17 @@ public final class CommandReport implements AutoCloseable {
         } catch (UnusableFolderException e) {
             host.say("nonet: cannot write the report: " + e.getMessage());
             return Optional.empty();
+        }
+    }
+
+    /** A CI that reads the usual name would show the user's file as the result. */
+    private void tellOtherNames() {
+        for (SummaryFile file : SummaryFile.OF_RUNS) {
+            Path usual = file.in(runs(host));
+            if (!OutputFile.isFreeForDefault(usual, file.format())) {
+                host.say("nonet: " + usual + " is not Nonet's or was edited, so it stays. The report is in "
+                        + OutputFile.otherName(usual).getFileName());
+            }
         }
     }
 

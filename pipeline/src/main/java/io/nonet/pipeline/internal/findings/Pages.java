@@ -1,10 +1,9 @@
 package io.nonet.pipeline.internal.findings;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.nonet.observe.FileErrors;
-import io.nonet.observe.OwnerOnly;
 import io.nonet.observe.RunFolder;
+import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.html.Page;
@@ -31,11 +30,10 @@ public final class Pages {
 
     /** The page of all jobs of a repository; empty likewise. */
     public static Optional<Path> ofJobs(Host host, RepositoryReport report) {
-        Path page = host.folder().resolve("runs/jobs.html");
+        Path page = SummaryFile.JOBS.in(host.folder().resolve("runs"));
         try {
             Files.createDirectories(page.resolveSibling(""));
-            OwnerOnly.write(page, Page.ofRepository(report).getBytes(UTF_8));
-            return Optional.of(page);
+            return Optional.of(OutputFile.writeDefault(page, SummaryFile.JOBS.format(), Page.ofRepository(report)));
         } catch (IOException e) {
             host.say("nonet: cannot write the report: " + FileErrors.fileAndReason(e));
             return Optional.empty();

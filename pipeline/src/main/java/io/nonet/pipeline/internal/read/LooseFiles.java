@@ -63,6 +63,7 @@ public final class LooseFiles implements JobList {
         if (isDryRun && settings.has(JobCluster.SAVE_TOPOLOGY) && paths.size() > 1) {
             throw JobCluster.SAVE_TOPOLOGY.wrong("expected one job file with --dry-run, found " + paths.size());
         }
+        new JobCluster(host, settings, topology).requireSavable();
         this.jobs = isDryRun
                 ? paths.stream().map(path -> entry(nameOf(path), List.of(path))).toList()
                 : List.of(entry(named.isEmpty() ? OWN_JOB : named.get(0).toString(), paths));

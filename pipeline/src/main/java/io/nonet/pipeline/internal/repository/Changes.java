@@ -139,12 +139,6 @@ public final class Changes {
                 .normalize();
     }
 
-    public static boolean isTracked(Path file) {
-        return new Git(file.resolveSibling(""), Map.of("GIT_LITERAL_PATHSPECS", "1"))
-                .run("ls-files", "--error-unmatch", "--", String.valueOf(file.getFileName()))
-                .hasSucceeded();
-    }
-
     /**
      * Asks Git. A shallow clone may have no common commit; then all differences from the revision itself count.
      *

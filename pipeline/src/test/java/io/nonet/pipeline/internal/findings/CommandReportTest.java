@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandReportTest {
     @TempDir
@@ -31,6 +33,23 @@ class CommandReportTest {
         begin().close();
 
         assertThat(folder.resolve("runs")).isDirectoryNotContaining("glob:**.{html,xml,json,md}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"summary.md", "summary.json", "junit.xml", "open-test-report.xml", "index.html"})
+    void aFileOfTheUserStaysAndTheReportGetsAnotherName(String name) throws IOException {
+        Path mine =
+                Files.writeString(Files.createDirectory(folder.resolve("runs")).resolve(name), "mine");
+        try (CommandReport report = begin()) {
+            report.add(run(Verdict.PASSED));
+            report.write();
+        }
+        assertThat(folder.resolve("runs/nonet-" + name)).content().contains("some");
+
+        begin().close();
+
+        assertThat(mine).hasContent("mine");
+        assertThat(folder.resolve("runs/nonet-" + name)).doesNotExist();
     }
 
     @Test
