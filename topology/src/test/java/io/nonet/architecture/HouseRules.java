@@ -99,7 +99,7 @@ public final class HouseRules {
             // The folder of a run.
             "RunFolder|RunFile|KeptRun|Gathering|InputCopy|SavedLog",
             // The folder of a cluster.
-            "ClusterDirectory|IgnoredFolder|LocalState|OperatorKey|SshAccess|HoldTunnelsCommand",
+            "ClusterDirectory|IgnoredFolder|LocalState|OperatorKey|SshAccess|HoldTunnelsCommand|DashboardServer",
             // The cache, and the state of droplets.
             "UnfinishedFile|AgentBinaries|HashicorpReleases|MachineImage|UploadedPrograms|Budget|Journal",
             // Temporary files.
