@@ -57,7 +57,7 @@ final class WarmUpCommand extends CliCommand {
                 .build();
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Terminal quiet = new Terminal(nowhere, nowhere, true, true);
-        TemporaryFolder folder = new TemporaryFolder("nonet-");
+        TemporaryFolder folder = new TemporaryFolder("nonet-warm-up");
         CliContext inFolder =
                 new CliContext(quiet, context.clock(), folder.path, context.environment(), context.engine());
         try {

@@ -219,6 +219,37 @@ public record ClusterDirectory(Path path) {
         }
     }
 
+    /** Has the {@linkplain Owner#mark mark} of the process that launched the cluster, unless the cluster is to outlast it. */
+    private Path temporary() {
+        return path.resolve("temporary");
+    }
+
+    void markTemporary() {
+        write(temporary(), Owner.mark().getBytes(UTF_8));
+    }
+
+    void keep() {
+        try {
+            Files.deleteIfExists(temporary());
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unremovable(temporary(), e);
+        }
+    }
+
+    /** Whether a process that has ended should have removed it. */
+    public boolean isAbandoned() {
+        try {
+            return Owner.hasEnded(Files.readString(temporary())) && !hasDroplets();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Whether it belongs to a cluster on DigitalOcean. */
+    public boolean hasDroplets() {
+        return Files.exists(path.resolve("droplets.json"));
+    }
+
     /** The file with the active faults. */
     public Path faults() {
         return path.resolve("faults.json");
@@ -483,6 +514,7 @@ public record ClusterDirectory(Path path) {
                 endedDifferences(),
                 unfinished(),
                 drained(),
+                temporary(),
                 storedValues(),
                 storedValuesLock(),
                 gossipKey(Agent.CONSUL),

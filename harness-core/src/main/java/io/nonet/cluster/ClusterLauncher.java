@@ -14,6 +14,7 @@ import io.nonet.topology.config.MachineFiles;
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.pki.ClusterSecrets;
 import io.nonet.topology.pki.SecretsIssuer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,6 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Launches clusters, and connects to running ones.
@@ -41,6 +45,11 @@ public record ClusterLauncher(
         Duration limit) {
     /** Twenty times what a launch takes on two cores, because the host may be busy. A slow host gets longer; see {@link HostSpeed}. */
     public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterLauncher.class);
+
+    /** A trial launches several clusters at once. */
+    private static final Object LEFTOVERS_LOCK = new Object();
 
     public ClusterLauncher {
         requireNonNull(provisioner, "provisioner");
@@ -61,8 +70,9 @@ public record ClusterLauncher(
      */
     public Cluster launch(Topology topology, String run, Timeline timeline, LaunchFailure onFailure) {
         VersionCheck.requireUsable(topology);
+        removeLeftovers(line -> LOG.warn("{}", line));
         provisioner.validateOnce(topology).forEach(warning -> timeline.record(Observation.Step.warning(warning)));
-        ClusterDirectory directory = ClusterDirectory.of(workingDirectory, topology.name());
+        ClusterDirectory directory = ClusterDirectory.of(project().folder(), topology.name());
         Lease lease = new Lease(run, Owner.current(), detached, clock.instant().plus(lifetime), directory.path());
         // In the background, while the provisioner creates the network and the containers.
         var issuer = CompletableFuture.supplyAsync(() -> new SecretsIssuer(topology, lifetime, clock));
@@ -70,6 +80,9 @@ public record ClusterLauncher(
         Addresses addresses = provisioner.reserve(topology, lease);
         CompletableFuture<ClusterSecrets> secrets = issuer.thenApplyAsync(keys -> keys.issue(addresses));
         try {
+            if (onFailure.keep()) {
+                keep(topology.name());
+            }
             timeline.record(new Observation.Phase("reserve", timeline.since(start)));
             long reserved = timeline.nanos();
             List<Machine> machines = provisioner.launch(
@@ -82,6 +95,9 @@ public record ClusterLauncher(
                     node -> timeline.record(
                             new Observation.NodeState(node.name(), Optional.empty(), Observation.State.STARTING)));
             timeline.record(new Observation.Phase("machines", timeline.since(reserved)));
+            if (!onFailure.keep()) {
+                directory.markTemporary();
+            }
             directory.write(
                     new Access(secrets.join().caCertificatePem(), secrets.join().operator()));
             directory.writeTokens(secrets.join().tokens());
@@ -100,6 +116,9 @@ public record ClusterLauncher(
                 throw e;
             }
             provisioner.complete(topology.name());
+            if (detached) {
+                keep(topology.name());
+            }
             return cluster;
         } catch (RuntimeException | Error e) {
             if (!onFailure.keep()) {
@@ -111,6 +130,31 @@ public record ClusterLauncher(
             }
             throw e;
         }
+    }
+
+    /** Lets a cluster that this launcher has launched stay after this process has ended. */
+    public void keep(String name) {
+        ClusterDirectory.of(workingDirectory, name).keep();
+        provisioner.keep(name);
+    }
+
+    /** Removes what killed commands and tests have left, as each launch does, and tells a sentence about each part. Fails only if no engine answers. */
+    public void removeLeftovers(Consumer<String> told) {
+        synchronized (LEFTOVERS_LOCK) {
+            for (Provisioner.Leftover leftover : provisioner.leftovers(workingDirectory)) {
+                String what = leftover.what() + ", which a killed command or test has left";
+                try {
+                    leftover.removal().run();
+                    told.accept("Removed " + what + ".");
+                } catch (EnvironmentUnusableException e) {
+                    told.accept("Cannot remove " + what + ": " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    private Project project() {
+        return new Project(workingDirectory);
     }
 
     /** The files of a node. A file named {@code down} keeps the machine from starting a service that the node does not run. */
@@ -213,13 +257,23 @@ public record ClusterLauncher(
         directory(cluster).writeCertificates(new Access(secrets.caCertificatePem(), secrets.operator()));
     }
 
-    /** Removes a cluster with all its resources; returns whether there was anything to remove. */
+    /**
+     * Removes a cluster with all its resources; returns whether there was anything to remove.
+     *
+     * @throws EnvironmentUnusableException if it belongs to another {@link Project}
+     */
     public boolean destroy(String name) {
-        Optional<ProvisionedCluster> found = provisioner.find(name);
-        int removed = provisioner.destroy(name);
+        Optional<ProvisionedCluster> found =
+                isShared() ? project().findToRemove(provisioner, name) : provisioner.find(name);
+        int removed = provisioner.destroy(found.map(ProvisionedCluster::name).orElse(name));
         ClusterDirectory folder = found.map(this::directory).orElse(ClusterDirectory.of(workingDirectory, name));
         folder.delete();
         return removed > 0;
+    }
+
+    /** Whether the provisioner also finds the clusters of other projects. That of droplets knows only those of its folder. */
+    private boolean isShared() {
+        return provisioner.place().name().equals("docker");
     }
 
     /** The folder with the operator's certificate of a cluster, even if it was launched from another working directory. */
@@ -230,19 +284,46 @@ public record ClusterLauncher(
     }
 
     /**
-     * Finds a cluster by its name, complete or not.
+     * Finds a cluster by its name, complete or not. The default name only finds that of this {@link Project}.
      *
-     * @throws EnvironmentUnusableException if there is none; the message lists the existing clusters
+     * @throws EnvironmentUnusableException if there is none, or if its folder is gone; the message lists the existing clusters
      */
     public ProvisionedCluster find(String name) {
-        return provisioner.find(name).orElseThrow(() -> {
-            List<String> known =
-                    provisioner.list().stream().map(ProvisionedCluster::name).toList();
-            return new EnvironmentUnusableException(
-                    "There is no cluster " + name + ". Existing clusters: "
-                            + (known.isEmpty() ? "none" : String.join(", ", known)) + ".",
-                    "Launch it with nonet up --name " + name + ", or choose another with --name.");
-        });
+        if (!isShared()) {
+            return provisioner.find(name).orElseThrow(() -> unknown(name));
+        }
+        Optional<ProvisionedCluster> own = project().find(provisioner, name);
+        ProvisionedCluster found = own.or(() -> provisioner.find(name)).orElseThrow(() -> unknown(name));
+        Path files = directory(found).path();
+        boolean lacksFiles = found.complete() && found.lease().isPresent() && !Files.isDirectory(files);
+        if (own.isEmpty() && (lacksFiles || !found.complete() || project().isDefault(name))) {
+            throw new EnvironmentUnusableException(
+                    "This folder has no cluster " + name + ". " + Project.ownerOf(found),
+                    project().isDefault(name)
+                            ? "Launch one for this folder with nonet up, or run the command in that project's folder."
+                            : "Run the command in that project's folder, or choose another cluster.");
+        }
+        if (lacksFiles) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + found.name()
+                            + (found.machines().stream().anyMatch(Machine::isUp) ? " runs" : " is stopped")
+                            + ", but its folder " + files + " is gone, with its keys and its list of faults.",
+                    "Put the folder back, or remove the cluster: nonet down --name " + found.name() + ".");
+        }
+        return found;
+    }
+
+    private EnvironmentUnusableException unknown(String name) {
+        List<String> known = provisioner.list().stream()
+                .map(cluster -> cluster.name()
+                        + (project().own(cluster).isPresent()
+                                ? ""
+                                : " (of " + Project.folderOf(cluster).orElseThrow() + ")"))
+                .toList();
+        return new EnvironmentUnusableException(
+                "There is no cluster " + name + ". Existing clusters: "
+                        + (known.isEmpty() ? "none" : String.join(", ", known)) + ".",
+                "Launch it with nonet up --name " + name + ", or choose another with --name.");
     }
 
     private static EnvironmentUnusableException incomplete(String name) {

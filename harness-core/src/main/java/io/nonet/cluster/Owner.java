@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
@@ -9,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The process that launched a cluster. Its start time tells it apart from later processes with the same id.
@@ -16,6 +20,8 @@ import java.util.Optional;
  * @param startedMillis start time in milliseconds since the epoch; 0 if unknown
  */
 public record Owner(String host, long process, long startedMillis) {
+    private static final Pattern MARK = Pattern.compile("([0-9a-f]{12})_(\\d{1,18})_(\\d{1,18})");
+
     public Owner {
         requireNonNull(host, "host");
     }
@@ -38,12 +44,48 @@ public record Owner(String host, long process, long startedMillis) {
 
     /** Whether the process is still running; a process on another host counts as running, because this cannot be checked. */
     public boolean isAlive() {
-        return !host.equals(localHost())
+        return !isOnThisHost()
                 || (ProcessHandle.of(process)
                                 .map(Owner::of)
                                 .filter(this::hasSameStart)
                                 .isPresent()
                         && !isZombie());
+    }
+
+    boolean isOnThisHost() {
+        return host.equals(localHost());
+    }
+
+    /** A word for a label or a file's name, by which a later process {@linkplain #hasEnded can tell} that this one has left it behind. */
+    public static String mark() {
+        return ThisProcess.SCOPE + "_" + ThisProcess.OWNER.process + "_" + ThisProcess.OWNER.startedMillis;
+    }
+
+    /** Whether a text has the {@link #mark} of a process that has certainly ended; never for another user, container or computer. */
+    public static boolean hasEnded(String text) {
+        Matcher mark = MARK.matcher(text);
+        return mark.find()
+                && mark.group(1).equals(ThisProcess.SCOPE)
+                && !new Owner(localHost(), Long.parseLong(mark.group(2)), Long.parseLong(mark.group(3))).isAlive();
+    }
+
+    private static final class ThisProcess {
+        static final Owner OWNER = current();
+
+        /** The same for all processes that can see each other. A container or a WSL distribution may have its host's name. */
+        static final String SCOPE = scope();
+
+        private static String scope() {
+            String scope = OWNER.host + "/" + System.getProperty("user.name");
+            try {
+                scope += "/" + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
+                scope += "/" + Files.readString(Path.of("/etc/machine-id"));
+            } catch (IOException expected) {
+                // Only Linux has them.
+            }
+            String hash = UUID.nameUUIDFromBytes(scope.getBytes(UTF_8)).toString();
+            return hash.substring(hash.lastIndexOf('-') + 1);
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,22 @@ public interface Provisioner {
 
     /** Marks a cluster as complete, so that {@code nonet sweep} does not take it for an interrupted launch. */
     void complete(String cluster);
+
+    /** Marks a cluster as one that stays when the process that launched it ends, so that it is never one of the {@link #leftovers}. */
+    default void keep(String cluster) {}
+
+    /** What killed commands and tests have left, and nobody can want: nothing that is in use, or was {@linkplain #keep kept}. */
+    default List<Leftover> leftovers(Path workingDirectory) {
+        return List.of();
+    }
+
+    /**
+     * Something that a killed process has left.
+     *
+     * @param what such as {@code cluster nonet}
+     * @param removal throws an {@link EnvironmentUnusableException} if it fails
+     */
+    record Leftover(String what, Runnable removal) {}
 
     /** The cluster of this name, complete or not; empty if there is none. */
     Optional<ProvisionedCluster> find(String cluster);

@@ -56,13 +56,25 @@ record ClusterResources(
 
     /** Finds the resources of all clusters, ordered by name. */
     static List<ClusterResources> findAll(DockerClient docker) {
-        ClusterResources all = withLabel(docker, "", Labels.CLUSTER);
-        return all.labels()
-                .map(labels -> labels.getOrDefault(Labels.CLUSTER, ""))
-                .distinct()
-                .sorted()
-                .map(all::ofCluster)
-                .toList();
+        return withLabel(docker, "", Labels.CLUSTER).byCluster();
+    }
+
+    /** Those of these resources that belong to a cluster, ordered by its name. */
+    List<ClusterResources> byCluster() {
+        return values(Labels.CLUSTER).sorted().map(this::ofCluster).toList();
+    }
+
+    /** Those of {@link Labels#PROCESS}. */
+    List<String> marks() {
+        return values(Labels.PROCESS).toList();
+    }
+
+    private Stream<String> values(String label) {
+        return labels().flatMap(labels -> Stream.ofNullable(labels.get(label))).distinct();
+    }
+
+    Optional<Lease> lease() {
+        return labels().flatMap(labels -> Labels.lease(labels).stream()).findFirst();
     }
 
     /** Finds the resources of one cluster; the lists are empty if there is no such cluster. */
@@ -70,7 +82,7 @@ record ClusterResources(
         return withLabel(docker, cluster, Labels.CLUSTER + "=" + cluster);
     }
 
-    private static ClusterResources withLabel(DockerClient docker, String cluster, String label) {
+    static ClusterResources withLabel(DockerClient docker, String cluster, String label) {
         List<String> filter = List.of(label);
         var containers = docker.listContainersCmd().withShowAll(true).withLabelFilter(filter);
         var volumes = docker.listVolumesCmd().withFilter("label", filter);
@@ -101,11 +113,10 @@ record ClusterResources(
     /** The cluster that these resources belong to. Parts of it may be missing. */
     ProvisionedCluster toCluster(DockerClient docker) {
         Optional<Topology> topology = topology();
-        var lease = labels().flatMap(labels -> Labels.lease(labels).stream()).findFirst();
         return new ProvisionedCluster(
                 cluster,
                 topology,
-                lease.map(Lease::renewed),
+                lease().map(Lease::renewed),
                 topology.map(known -> machines(docker, known, addresses().orElseThrow()))
                         .orElse(List.of()),
                 volumes.stream().anyMatch(volume -> volume.getLabels().containsKey(Labels.COMPLETE)));
@@ -139,7 +150,7 @@ record ClusterResources(
                                 .isPresent());
     }
 
-    private Stream<Map<String, String>> labels() {
+    Stream<Map<String, String>> labels() {
         return Stream.of(
                         containers.stream().map(Container::getLabels),
                         volumes.stream().map(InspectVolumeResponse::getLabels),
@@ -221,8 +232,11 @@ record ClusterResources(
             StoreVolume.remove(docker);
         }
         image.ifPresent(id -> removeHostCgroups(docker, id));
-        volumes.forEach(volume ->
-                Removal.ifPresent(() -> docker.removeVolumeCmd(volume.getName()).exec()));
+        // If this is killed, the mark must still be there for the next launch.
+        volumes.stream()
+                .sorted(Comparator.comparing(volume -> volume.getLabels().containsKey(Labels.TEMPORARY)))
+                .forEach(volume -> Removal.ifPresent(
+                        () -> docker.removeVolumeCmd(volume.getName()).exec()));
         // The network goes last: if this is interrupted, the next removal needs its topology label to find the cgroups.
         networks.forEach(network ->
                 Removal.ifPresent(() -> docker.removeNetworkCmd(network.getId()).exec()));

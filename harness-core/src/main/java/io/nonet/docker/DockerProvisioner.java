@@ -11,14 +11,17 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeProvisioner;
+import io.nonet.cluster.Owner;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Place;
+import io.nonet.cluster.Project;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.TopologyText;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.validation.AgentValidation;
+import io.nonet.docker.internal.Removal;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
@@ -55,6 +58,8 @@ public final class DockerProvisioner implements Provisioner {
     private static final int ATTEMPTS = 8;
     /** The number of containers that start in parallel. With more, the engine only waits for its own locks. */
     private static final int PARALLEL = 9;
+
+    private static final String TEMPORARY_VOLUME = "-nonet-temporary";
 
     private final Set<List<Object>> validated = ConcurrentHashMap.newKeySet();
 
@@ -185,7 +190,7 @@ public final class DockerProvisioner implements Provisioner {
         if (topology.vault()) {
             var unused = new VaultImage(topology.vaultVersion()).id(docker());
         }
-        requireFreeName(topology.name());
+        requireFreeName(topology.name(), lease);
         Map<String, String> used = usedSubnets();
         if (topology.subnet().isPresent()) {
             Subnet wanted = topology.subnet().get();
@@ -206,17 +211,17 @@ public final class DockerProvisioner implements Provisioner {
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "No free subnet for cluster " + topology.name() + ": the engine refused " + ATTEMPTS
                                 + " subnets.",
-                        "Set subnet: in the topology file, or remove unused networks (docker network prune)."));
+                        "Set subnet: in the topology file, or remove networks that you no longer need."));
     }
 
-    private void requireFreeName(String cluster) {
+    private void requireFreeName(String cluster, Lease lease) {
         Map<String, String> label = Map.of(Labels.CLUSTER, cluster);
         var containers = docker().listContainersCmd().withShowAll(true).withLabelFilter(label);
         var networks = docker().listNetworksCmd().withNameFilter(cluster);
         if (!containers.exec().isEmpty()
                 || networks.exec().stream()
                         .anyMatch(network -> network.getName().equals(cluster))) {
-            throw nameInUse(cluster, null);
+            throw nameInUse(cluster, lease, null);
         }
     }
 
@@ -268,26 +273,65 @@ public final class DockerProvisioner implements Provisioner {
                         .withLabels(labels)
                         .exec();
             });
-            return Optional.of(addresses);
         } catch (DockerException e) {
             String answer = String.valueOf(e.getMessage());
             if (answer.contains("overlap")) {
                 return Optional.empty();
             }
             if (answer.contains("already exists")) {
-                throw nameInUse(topology.name(), e);
+                throw nameInUse(topology.name(), lease, e);
             }
             throw new EnvironmentUnusableException(
                     "The engine cannot create the network " + topology.name() + " (" + subnet + "): " + answer.strip(),
-                    "Check the engine's log, and remove unused networks (docker network prune).",
+                    "Check the engine's log, and remove networks that you no longer need.",
+                    e);
+        }
+        markTemporary(topology.name(), lease);
+        return Optional.of(addresses);
+    }
+
+    private void markTemporary(String cluster, Lease lease) {
+        Map<String, String> labels = labels(cluster, lease);
+        labels.put(Labels.TEMPORARY, "true");
+        try {
+            docker().createVolumeCmd()
+                    .withName(cluster + TEMPORARY_VOLUME)
+                    .withLabels(labels)
+                    .exec();
+        } catch (DockerException e) {
+            destroy(cluster);
+            throw new EnvironmentUnusableException(
+                    "The engine cannot create a volume for cluster " + cluster + ": "
+                            + String.valueOf(e.getMessage()).strip(),
+                    "Check the engine's log, and its free disk space.",
                     e);
         }
     }
 
-    private static EnvironmentUnusableException nameInUse(String cluster, @Nullable Throwable cause) {
+    @Override
+    public void keep(String cluster) {
+        Removal.ifPresent(
+                () -> docker().removeVolumeCmd(cluster + TEMPORARY_VOLUME).exec());
+    }
+
+    @Override
+    public List<Leftover> leftovers(Path workingDirectory) {
+        return new Leftovers(docker(), workingDirectory, Path.of(System.getProperty("java.io.tmpdir"))).find();
+    }
+
+    private EnvironmentUnusableException nameInUse(String cluster, Lease lease, @Nullable Throwable cause) {
+        Optional<ProvisionedCluster> holder = find(cluster);
+        Project project = new Project(lease.directory().resolve("../.."));
+        String problem = "The name " + cluster + " is in use";
+        if (holder.flatMap(project::own).isPresent()) {
+            return new EnvironmentUnusableException(
+                    problem + " by a cluster of this project.",
+                    "Choose another with --name, or remove that cluster: nonet down --name " + cluster + ".",
+                    cause);
+        }
         return new EnvironmentUnusableException(
-                "The name " + cluster + " is in use by a network or containers of the engine.",
-                "Choose another with --name, or remove that cluster: nonet down --name " + cluster + ".",
+                problem + holder.map(other -> ". " + Project.ownerOf(other)).orElse(" by a network of the engine."),
+                "Choose another with --name.",
                 cause);
     }
 
@@ -334,6 +378,7 @@ public final class DockerProvisioner implements Provisioner {
         Map<String, String> labels = new LinkedHashMap<>(extraLabels);
         labels.put(Labels.CLUSTER, cluster);
         labels.put(Labels.COMPLETE, "true");
+        labels.put(Labels.PROCESS, Owner.mark());
         docker().createVolumeCmd()
                 .withName(cluster + "-complete")
                 .withLabels(labels)
@@ -464,6 +509,7 @@ public final class DockerProvisioner implements Provisioner {
 
     private Map<String, String> labels(String cluster, Lease lease) {
         Map<String, String> labels = new LinkedHashMap<>(Labels.of(cluster, lease));
+        labels.put(Labels.PROCESS, Owner.mark());
         labels.putAll(extraLabels);
         return labels;
     }

@@ -2,6 +2,7 @@ package io.nonet.docker;
 
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Owner;
+import io.nonet.docker.internal.TemporaryContainer;
 import io.nonet.topology.NodeSpec;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -28,6 +29,11 @@ public final class Labels {
     static final String CHANGE = "nonet.change";
     /** On a volume that exists once the launch has finished. */
     static final String COMPLETE = "nonet.complete";
+
+    /** The {@linkplain Owner#mark mark} of the process that launched the cluster, or that made a temporary container. */
+    static final String PROCESS = TemporaryContainer.PROCESS;
+    /** On a volume that exists until the cluster is to outlast that process. */
+    static final String TEMPORARY = "nonet.temporary";
 
     /** On one of the {@link GatewayContainers}: its address. */
     static final String GATEWAY = "nonet.gateway";

@@ -9,6 +9,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Image;
 import io.nonet.client.internal.InterruptWatch;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Owner;
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.cluster.UnfinishedFile;
 import io.nonet.docker.internal.TemporaryContainer;
@@ -230,7 +231,7 @@ final class MachineImage {
             List<String> options,
             Consumer<String> progress) {
         try {
-            Path folder = Files.createTempDirectory("nonet-images");
+            Path folder = Files.createTempDirectory("nonet-images-" + Owner.mark() + "-");
             try {
                 unpackRecipe(folder);
                 List<String> words = new ArrayList<>(command.apply(folder));

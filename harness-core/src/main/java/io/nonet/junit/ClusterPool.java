@@ -285,6 +285,7 @@ final class ClusterPool implements AutoCloseable {
         if (cost(cluster).isPresent()) {
             LOG.warn("Cluster {} costs money, so only its logs are kept; nonet up launches one that stays", cluster);
         } else if (toRemove.remove(cluster)) {
+            launcher().keep(cluster);
             LOG.warn("Cluster {} keeps running, as requested; nonet down --name {} removes it", cluster, cluster);
         }
     }

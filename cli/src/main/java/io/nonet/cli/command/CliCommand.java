@@ -1,5 +1,6 @@
 package io.nonet.cli.command;
 
+import io.nonet.cluster.Project;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,7 +109,7 @@ public abstract class CliCommand implements Callable<Integer> {
 
         protected final String name() {
             if (name == null) {
-                name = isGiven(NO_CONFIG) ? DEFAULT_NAME : DefaultTopologyFile.clusterName(context.workingDirectory());
+                name = isGiven(NO_CONFIG) ? DEFAULT_NAME : new Project(context.workingDirectory()).defaultName();
             }
             return requireValid(name);
         }
@@ -123,7 +124,9 @@ public abstract class CliCommand implements Callable<Integer> {
          * the default name, unless a {@code nonet.yaml} in this process's folder would choose another cluster.
          */
         public static String nameOption(String name) {
-            boolean isImplied = name.equals(DEFAULT_NAME) && name.equals(DefaultTopologyFile.clusterName(Path.of("")));
+            Project project = new Project(Path.of(""));
+            boolean isImplied = (name.equals(DEFAULT_NAME) || name.equals(project.withSuffix(DEFAULT_NAME)))
+                    && project.defaultName().equals(DEFAULT_NAME);
             return isImplied ? "" : " --name " + name;
         }
     }

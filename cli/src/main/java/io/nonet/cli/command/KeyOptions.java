@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options for some {@linkplain Key keys}. A command mixes them in. */
@@ -33,14 +34,27 @@ public class KeyOptions extends CommandOptions {
     @Spec
     void addTo(CommandSpec mixin) {
         options.values().forEach(mixin::addOption);
+        if (options.containsKey(ClusterChoice.CLUSTER)) {
+            mixin.addOption(OptionSpec.builder("--name")
+                    .hidden(true)
+                    .type(String.class)
+                    .parameterConsumer(KeyOptions::refuseName)
+                    .build());
+        }
+    }
+
+    /** Other commands take {@code --name} for the cluster to work on, and leave its data alone. */
+    @SuppressWarnings("JdkObsolete") // picocli's type
+    private static void refuseName(Stack<String> words, ArgSpec option, CommandSpec command) {
+        throw new ParameterException(
+                command.commandLine(),
+                "--name: this command launches clusters of its own. To run it on yours, which REMOVES EVERYTHING in that"
+                        + " cluster after a backup, use --cluster NAME");
     }
 
     private static OptionSpec option(Key key) {
-        OptionSpec.Builder option = (key.equals(ClusterChoice.CLUSTER)
-                        ? OptionSpec.builder(key.option(), "--name")
-                        : OptionSpec.builder(key.option()))
-                .description(key.description())
-                .initialValue(null);
+        OptionSpec.Builder option =
+                OptionSpec.builder(key.option()).description(key.description()).initialValue(null);
         if (key.shape() == Shape.FLAG) {
             return option.type(Boolean.class).build();
         }

@@ -7,11 +7,10 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
-import io.nonet.cli.launch.RemovalCommands.Sweep;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Owner;
-import io.nonet.cluster.ProvisionedCluster;
+import io.nonet.cluster.Project;
+import io.nonet.cluster.Provisioner.Leftover;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.docker.Requirement;
 import io.nonet.docker.internal.ImageStore;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -62,6 +62,26 @@ public final class DoctorCommand extends ClusterCommand {
         return good ? ExitCode.OK : ExitCode.UNUSABLE;
     }
 
+    private Finding name(DockerProvisioner engine, String name) {
+        Project project = new Project(context.workingDirectory());
+        if (project.find(engine, name).isPresent()) {
+            return new Finding(
+                    "name",
+                    Kind.NOTE,
+                    "%s is in use; see nonet status%2$s, or remove it with nonet down%2$s"
+                            .formatted(name, ClusterCommand.nameOption(name)));
+        }
+        return engine.find(name)
+                .map(other -> new Finding(
+                        "name",
+                        Kind.NOTE,
+                        Project.ownerOf(other)
+                                + (project.isDefault(name)
+                                        ? " This folder would get " + project.withSuffix(name) + "."
+                                        : "")))
+                .orElse(new Finding("name", Kind.OK, name + " is free"));
+    }
+
     private List<Finding> findings(Topology topology) {
         List<Finding> findings = new ArrayList<>();
         findings.add(new Finding("java", Kind.OK, Runtime.version().toString()));
@@ -69,17 +89,11 @@ public final class DoctorCommand extends ClusterCommand {
             DockerProvisioner engine = context.engine().get();
             findings.add(new Finding("engine", Kind.OK, engine.engine()));
             engine.requirements(topology).forEach(requirement -> findings.add(Finding.of(requirement)));
-            List<ProvisionedCluster> clusters = engine.list();
-            String name = topology.name();
-            boolean free = clusters.stream().noneMatch(cluster -> cluster.name().equals(name));
-            String inUse = "%s is in use; see nonet status%2$s, or remove it with nonet down%2$s"
-                    .formatted(name, ClusterCommand.nameOption(name));
-            findings.add(new Finding("name", free ? Kind.OK : Kind.NOTE, free ? name + " is free" : inUse));
-            String leftovers = clusters.stream()
-                    .filter(cluster -> Sweep.leftover(cluster, context.clock().instant(), Owner::isAlive)
-                            .isPresent())
-                    .map(ProvisionedCluster::name)
-                    .collect(Collectors.joining(", "));
+            findings.add(name(engine, topology.name()));
+            String leftovers = new DockerSweep(engine, context.workingDirectory(), context.clock())
+                    .find(Optional.empty(), false, stays -> {}).stream()
+                            .map(Leftover::what)
+                            .collect(Collectors.joining("; "));
             findings.add(
                     leftovers.isEmpty()
                             ? new Finding("leftovers", Kind.OK, "none")

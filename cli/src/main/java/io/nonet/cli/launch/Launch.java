@@ -31,6 +31,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.config.MachineFile;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -94,7 +95,7 @@ public record Launch(
         return run(false, status -> task.getAsInt());
     }
 
-    /** @param stays whether the cluster stays; if not, {@code nonet sweep} removes it if this process is killed */
+    /** @param stays whether the cluster stays; if not, the next launch removes it if this process is killed */
     private int run(boolean stays, ToIntFunction<ClusterStatus> whenReady) {
         // DropletProvisioner itself repeats a removal for minutes.
         int attempts = provisioner instanceof DockerProvisioner ? ATTEMPTS_ON_DOCKER : 1;
@@ -320,6 +321,19 @@ public record Launch(
                 isComplete = true;
                 return name;
             });
+        }
+
+        @Override
+        public void keep(String name) {
+            handler.step(() -> {
+                provisioner.keep(name);
+                return name;
+            });
+        }
+
+        @Override
+        public List<Leftover> leftovers(Path workingDirectory) {
+            return provisioner.leftovers(workingDirectory);
         }
 
         @Override

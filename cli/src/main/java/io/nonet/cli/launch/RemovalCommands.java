@@ -6,18 +6,15 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.record.ClusterRuns;
 import io.nonet.cluster.ClusterDirectory;
-import io.nonet.cluster.ClusterLauncher;
-import io.nonet.cluster.Lease;
-import io.nonet.cluster.Owner;
+import io.nonet.cluster.Project;
 import io.nonet.cluster.ProvisionedCluster;
+import io.nonet.cluster.Provisioner.Leftover;
 import io.nonet.digitalocean.RunId;
 import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.docker.DockerProvisioner;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +30,7 @@ public final class RemovalCommands {
             description = {
                 "Removes a cluster and everything that belongs to it, even if only parts of it exist:"
                         + " containers, volumes, network, control groups and certificates. It first saves the agents' logs for the cluster's report. Safe to repeat.",
+                "A cluster that nonet up launched in another project's folder stays, as long as that folder exists.",
                 "On DigitalOcean it removes a run's droplets, VPC, firewall, key and tags, even after an"
                         + " interrupted launch or removal, from any computer that has the token. A cluster that was"
                         + " launched from this folder does not need --on."
@@ -62,27 +60,34 @@ public final class RemovalCommands {
                 return ExitCode.OK;
             }
             DockerProvisioner provisioner = context.engine().get();
-            ClusterLauncher launcher = context.launcher(provisioner);
-            Optional<ProvisionedCluster> found = provisioner.find(name);
-            ClusterRuns.connect(context, provisioner, name);
-            int resources = provisioner.destroy(name);
-            ClusterDirectory directory = found.map(launcher::directory)
-                    .orElseGet(() -> ClusterDirectory.of(context.workingDirectory(), name));
-            directory.delete();
-            if (resources == 0) {
+            Project project = new Project(context.workingDirectory());
+            Optional<ProvisionedCluster> found =
+                    isGiven("--name") ? project.findToRemove(provisioner, name) : project.find(provisioner, name);
+            found.ifPresent(this::remove);
+            Optional<ProvisionedCluster> other = provisioner.find(name);
+            if (found.isEmpty() && other.isPresent()) {
+                terminal.print("This folder has no cluster " + name + "; nothing to remove.");
+            } else if (found.isEmpty()) {
+                ClusterDirectory.of(context.workingDirectory(), name).delete();
                 terminal.print("There is no cluster " + name + "; nothing to remove.");
                 if (context.environment().containsKey(ApiAccess.TOKEN)) {
                     terminal.say("For a cluster on DigitalOcean that was launched from another folder, add --on"
                             + " digitalocean.");
                 }
-            } else {
-                int machines = found.map(known -> known.machines().size()).orElse(0);
-                terminal.print(
-                        "Removed cluster " + name + ": " + HumanText.count(machines, "machine") + " (" + resources
-                                + " Docker objects) and the certificates in "
-                                + directory.path() + ".");
             }
+            other.ifPresent(cluster -> terminal.say(Project.ownerOf(cluster) + " It stays."));
             return ExitCode.OK;
+        }
+
+        private void remove(ProvisionedCluster cluster) {
+            DockerProvisioner provisioner = context.engine().get();
+            ClusterDirectory directory = context.launcher(provisioner).directory(cluster);
+            ClusterRuns.connect(context, provisioner, cluster.name());
+            int resources = provisioner.destroy(cluster.name());
+            directory.delete();
+            terminal.print("Removed cluster " + cluster.name() + ": "
+                    + HumanText.count(cluster.machines().size(), "machine") + " (" + resources
+                    + " Docker objects) and the certificates in " + directory.path() + ".");
         }
 
         private void removeFromCloud(String name) {
@@ -109,8 +114,8 @@ public final class RemovalCommands {
             name = "sweep",
             header = "Remove clusters that nobody uses any more.",
             description = {
-                "Removes clusters that have expired, whose launch was interrupted, or whose test run has"
-                        + " ended. Removes clusters in use only with --all.",
+                "Removes what killed commands and tests have left, and this project's clusters that have expired, whose launch"
+                        + " was interrupted, or whose test run has ended. A stopped cluster stays, and so do those of other projects.",
                 "On DigitalOcean it removes runs that have expired, or that are old enough for --older-than,"
                         + " and those that a killed command has left in this folder. It never touches"
                         + " resources that are not Nonet's."
@@ -118,8 +123,8 @@ public final class RemovalCommands {
             footer = {
                 "  ./nonet sweep --dry-run",
                 "  ./nonet sweep",
-                "  ./nonet sweep --all    every cluster, in use or not",
-                "  ./nonet sweep --images also the unpacked images of jobs",
+                "  ./nonet sweep --all    every cluster of this project, even if it is in use or stopped",
+                "  ./nonet sweep --images the unpacked images of jobs, and no cluster",
                 "  ./nonet sweep --on digitalocean --older-than 4h --dry-run"
             })
     public static final class Sweep extends CliCommand {
@@ -129,12 +134,16 @@ public final class RemovalCommands {
         @Option(names = "--dry-run", description = "Only print what would be removed.")
         private boolean dryRun;
 
-        @Option(names = "--all", description = "Remove clusters in use, too.")
+        @Option(
+                names = "--all",
+                description =
+                        "Remove this project's clusters even if they are in use or stopped; with --name, also that of another project.")
         private boolean all;
 
         @Option(
                 names = "--images",
-                description = "Also empty the store of unpacked images, except for those that a cluster uses.")
+                description =
+                        "Remove no cluster, but empty the store of unpacked images, except for those that a cluster uses, stopped or not.")
         private boolean images;
 
         @Mixin
@@ -161,52 +170,27 @@ public final class RemovalCommands {
                 return ExitCode.OK;
             }
             context.warnOfAbandonedDroplets();
-            DockerProvisioner provisioner = context.engine().get();
-            ClusterLauncher launcher = context.launcher(provisioner);
-            int swept = 0;
-            for (ProvisionedCluster cluster : provisioner.list()) {
-                Optional<String> reason = leftover(cluster, context.clock().instant(), Owner::isAlive)
-                        .or(() -> all ? Optional.of("--all was given") : Optional.empty())
-                        .filter(any -> name == null || name.equals(cluster.name()));
-                if (reason.isPresent()) {
-                    terminal.print(
-                            (dryRun ? "Would remove " : "Removing ") + cluster.name() + ": " + reason.get() + ".");
-                    if (!dryRun) {
-                        launcher.destroy(cluster.name());
-                    }
-                    swept++;
-                }
+            if (images && all) {
+                throw wrong("--images, --all: expected one of them; --images removes no cluster");
             }
-            if (images) {
-                List<String> lines = StoredImages.sweep(dryRun);
-                lines.forEach(terminal::print);
-                swept += lines.size();
-            }
-            if (swept == 0) {
+            List<String> lines = images ? StoredImages.sweep(dryRun) : List.of();
+            lines.forEach(terminal::print);
+            if (images ? lines.isEmpty() : sweepClusters() == 0) {
                 terminal.say("There is nothing to sweep.");
             }
             return ExitCode.OK;
         }
 
-        /** Why a cluster is a leftover that nobody uses; empty if somebody may use it. */
-        static Optional<String> leftover(ProvisionedCluster cluster, Instant now, Predicate<Owner> alive) {
-            if (cluster.lease().isEmpty()) {
-                return cluster.complete()
-                        ? Optional.empty()
-                        : Optional.of("its launch did not finish, and its owner is unknown");
+        private int sweepClusters() {
+            DockerSweep sweep = new DockerSweep(context.engine().get(), context.workingDirectory(), context.clock());
+            List<Leftover> found = sweep.find(Optional.ofNullable(name), all, terminal::say);
+            for (Leftover leftover : found) {
+                terminal.print((dryRun ? "Would remove " : "Removing ") + leftover.what() + ".");
+                if (!dryRun) {
+                    leftover.removal().run();
+                }
             }
-            Lease lease = cluster.lease().get();
-            if (lease.hasExpired(now)) {
-                return Optional.of("it " + HumanText.expiry(lease.expires(), now));
-            }
-            if (alive.test(lease.owner())) {
-                return Optional.empty();
-            }
-            String owner = "process " + lease.owner().process();
-            if (!cluster.complete()) {
-                return Optional.of("its launch did not finish, and " + owner + ", which launched it, has ended");
-            }
-            return lease.detached() ? Optional.empty() : Optional.of("only " + owner + " used it, which has ended");
+            return found.size();
         }
     }
 }

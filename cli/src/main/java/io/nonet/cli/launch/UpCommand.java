@@ -9,8 +9,11 @@ import io.nonet.cli.dashboard.DashboardCommand;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.Project;
+import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.digitalocean.Quote;
 import io.nonet.digitalocean.internal.Binaries;
+import io.nonet.docker.DockerProvisioner;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.EnvoyImages;
 import io.nonet.topology.Agent;
@@ -156,7 +159,7 @@ public final class UpCommand extends CliCommand {
         if (provider.isCloud()) {
             launchOnDigitalOcean(topology, Binaries.choose(binaries, context.environment()));
         } else if (!dryRun) {
-            launchOnDocker(topology);
+            topology = launchOnDocker(topology);
         }
         // Else the clients pull Envoy's image once a job needs it.
         if (topology.connect()
@@ -209,7 +212,8 @@ public final class UpCommand extends CliCommand {
         return builder.build();
     }
 
-    private void launchOnDocker(Topology topology) {
+    /** Returns the topology with the name that the cluster has got. */
+    private Topology launchOnDocker(Topology topology) {
         if (context.isOnDigitalOcean(topology.name())) {
             // Both clusters would keep their certificates in the same folder.
             throw new EnvironmentUnusableException(
@@ -219,8 +223,46 @@ public final class UpCommand extends CliCommand {
         }
         context.host().buildImages(topology);
         warn(context.engine().get().warnings(topology));
+        context.launcher(context.engine().get()).removeLeftovers(line -> terminal.say("nonet: " + line));
+        Topology named = withOwnName(topology);
+        try {
+            return launch(named);
+        } catch (EnvironmentUnusableException e) {
+            // Another project may have taken the name at the same moment.
+            Topology renamed = named.equals(topology) ? withOwnName(topology) : named;
+            if (renamed.equals(named)) {
+                throw e;
+            }
+            return launch(renamed);
+        }
+    }
+
+    private Topology launch(Topology topology) {
         Launch.onDocker(context, topology, lifetime, limit, keep, repeatCommand(topology))
                 .run(this::report);
+        return topology;
+    }
+
+    /** With a suffix if it has the default name, and another project has taken that. */
+    private Topology withOwnName(Topology topology) {
+        Project project = new Project(context.workingDirectory());
+        if (!project.isDefault(topology.name())) {
+            return topology;
+        }
+        DockerProvisioner engine = context.engine().get();
+        Optional<ProvisionedCluster> own = project.find(engine, topology.name());
+        if (own.isPresent()) {
+            // The launch refuses it.
+            return topology.withName(own.get().name());
+        }
+        Optional<ProvisionedCluster> other = engine.find(topology.name());
+        if (other.isEmpty()) {
+            return topology;
+        }
+        String suffixed = project.withSuffix(topology.name());
+        terminal.say("nonet: " + Project.ownerOf(other.get()) + " This folder gets cluster " + suffixed
+                + ", which is the default of its commands.");
+        return topology.withName(suffixed);
     }
 
     private void launchOnDigitalOcean(Topology topology, Binaries binaries) {

@@ -5,6 +5,7 @@ import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.LaunchedTopology;
 import io.nonet.cluster.Lease;
+import io.nonet.cluster.Project;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.observe.Timeline;
@@ -36,9 +37,15 @@ public final class ClusterRuns {
     /** The run file of the last cluster of each name that was launched with this folder of runs, also if the cluster is gone. */
     public static Map<String, Path> lastByName(Path runs) {
         Map<String, Path> last = new TreeMap<>();
+        Project project = new Project(runs.resolve(".."));
+        String usual = project.defaultName();
         for (Path runFile : new KnownRuns(runs).since("")) {
-            LaunchedTopology.read(KeptRun.of(runFile).folder())
-                    .ifPresent(topology -> last.put(topology.name(), runFile));
+            LaunchedTopology.read(KeptRun.of(runFile).folder()).ifPresent(topology -> {
+                last.put(topology.name(), runFile);
+                if (topology.name().equals(project.withSuffix(usual))) {
+                    last.put(usual, runFile);
+                }
+            });
         }
         return last;
     }
@@ -48,6 +55,8 @@ public final class ClusterRuns {
         try {
             provisioner
                     .find(name)
+                    .map(found ->
+                            new Project(context.workingDirectory()).own(found).orElse(found))
                     .filter(found -> found.complete() && runOf(found).isPresent())
                     .ifPresent(found -> context.onConnect()
                             .accept(found, context.launcher(provisioner).open(found, Timeline.start(context.clock()))));
@@ -67,8 +76,10 @@ public final class ClusterRuns {
         }
         try {
             ClusterLauncher launcher = context.in(launchedIn).launcherOf(name.get());
-            Optional<ProvisionedCluster> found =
-                    launcher.provisioner().find(name.get()).filter(ProvisionedCluster::complete);
+            Optional<ProvisionedCluster> found = launcher.provisioner()
+                    .find(name.get())
+                    .flatMap(new Project(launchedIn)::own)
+                    .filter(ProvisionedCluster::complete);
             Optional<KeptRun> current = found.flatMap(ClusterRuns::runOf);
             if (current.isPresent() && Files.isSameFile(current.get().folder(), run.folder())) {
                 new Gathering(run, launcher.open(found.orElseThrow(), Timeline.start(context.clock()))).save();

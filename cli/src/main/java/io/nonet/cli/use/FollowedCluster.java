@@ -5,6 +5,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Project;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
@@ -47,7 +48,11 @@ final class FollowedCluster {
         }
         String name = cluster.name();
         ClusterLauncher launcher = context.launcherOf(name);
-        Optional<ProvisionedCluster> found = launcher.provisioner().find(name);
+        Optional<ProvisionedCluster> found = launcher.provisioner()
+                .find(name)
+                .map(any -> new Project(context.workingDirectory()).own(any).orElse(any))
+                // Another project may have taken the name since.
+                .filter(any -> launcher.directory(any).equals(cluster.directory()));
         lookedAt = nanos();
         if (found.isEmpty() || found.get().machines().isEmpty()) {
             throw new EnvironmentUnusableException(

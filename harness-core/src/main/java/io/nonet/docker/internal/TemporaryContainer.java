@@ -6,13 +6,18 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import com.github.dockerjava.api.model.HostConfig;
+import io.nonet.cluster.Owner;
 import io.nonet.cluster.ShutdownHook;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A short-lived helper container without a network. It is removed when this is closed or the process ends. */
 public final class TemporaryContainer implements AutoCloseable {
+    /** The label by which the next launch finds it if this process is killed. */
+    public static final String PROCESS = "nonet.process";
+
     private final ShutdownHook hook = new ShutdownHook("remove a temporary container", this::close);
     private final DockerClient docker;
     private @Nullable String id;
@@ -35,6 +40,7 @@ public final class TemporaryContainer implements AutoCloseable {
             }
             try (CreateContainerCmd create = docker.createContainerCmd(image)) {
                 create.withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"));
+                create.withLabels(Map.of(PROCESS, Owner.mark()));
                 settings.accept(create);
                 container.id = create.exec().getId();
             }

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.git;
 
+import io.nonet.cluster.Owner;
 import io.nonet.cluster.ShutdownHook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,14 +9,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A folder that only this user can read. It is removed when it is closed, or on Ctrl-C. */
+/** A folder that only this user can read. It is removed when it is closed, on Ctrl-C, or by the next launch if this process is killed. */
 public final class TemporaryFolder implements AutoCloseable {
     public final Path path;
 
     private final ShutdownHook hook = new ShutdownHook("remove a temporary folder", this::delete);
 
+    /** @param prefix begins with {@code nonet-} */
     public TemporaryFolder(String prefix) throws IOException {
-        path = Files.createTempDirectory(prefix);
+        path = Files.createTempDirectory(prefix + "-" + Owner.mark() + "-");
         hook.add();
     }
 
