@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Copies a file or a folder of up to 2 GiB, as cp -r does. One of both paths is NODE:/PATH.",
             "NODE: " + NodeWords.HELP + " Copies from several nodes go into a folder TO/NODE for each.",
-            "Copies on a node keep their modes, and belong to root. Only you can read copies from a node."
+            "Copies on a node keep their modes, and belong to root. Only you can read copies from a node, and they replace only unedited earlier copies."
         },
         footer = {
             "  ./nonet cp peers.json consul-0:/var/lib/consul/raft/",

@@ -92,9 +92,7 @@ public final class ReportCommand extends CliCommand {
                     + " standard output.")
     private @Nullable Path output;
 
-    @Option(
-            names = "--force",
-            description = "With sh or java: overwrite FILE even if it was edited, or is not an export.")
+    @Option(names = "--force", description = "Overwrite FILE even if Nonet did not write it, or it was edited.")
     private boolean force;
 
     @Option(names = "--open", description = "Open the page in a browser.")
