@@ -15,6 +15,7 @@ import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -113,6 +114,15 @@ final class ClusterPool implements AutoCloseable {
      */
     void lend(ClusterRequest request, TestRun run) {
         follow(run);
+        try {
+            lendOrLaunch(request, run);
+        } catch (EnvironmentUnusableException | TopologyException e) {
+            run.folder().withdraw();
+            throw e;
+        }
+    }
+
+    private void lendOrLaunch(ClusterRequest request, TestRun run) {
         if (attached.isPresent()) {
             if (!lendExclusively(attached.get(), request, run)) {
                 throw new EnvironmentUnusableException(

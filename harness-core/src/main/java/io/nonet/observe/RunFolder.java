@@ -60,10 +60,14 @@ public final class RunFolder {
             """;
 
     private final Path path;
+    /** What was the latest run before this one was created. */
+    private final Optional<Path> earlier;
+
     private boolean keepAttachments;
 
-    private RunFolder(Path path) {
+    private RunFolder(Path path, Optional<Path> earlier) {
         this.path = path;
+        this.earlier = earlier;
     }
 
     /**
@@ -79,7 +83,7 @@ public final class RunFolder {
         try {
             Files.createDirectories(runs);
             keepOutOfGit(runs);
-            var folder = new RunFolder(createUnique(runs, stem));
+            var folder = new RunFolder(createUnique(runs, stem), latest(runs));
             setLatest(runs, folder.path, Files::createSymbolicLink);
             return folder;
         } catch (IOException e) {
@@ -90,7 +94,7 @@ public final class RunFolder {
 
     /** The folder of a run that exists. */
     public static RunFolder of(Path folder) {
-        return new RunFolder(folder.toAbsolutePath().normalize());
+        return new RunFolder(folder.toAbsolutePath().normalize(), Optional.empty());
     }
 
     private static void keepOutOfGit(Path runs) throws IOException {
@@ -154,6 +158,18 @@ public final class RunFolder {
             setLatest(requireNonNull(path.getParent(), "parent"), path, Files::createSymbolicLink);
         } catch (IOException e) {
             throw new RunFileException(path, "can't make this run the latest: " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** For a run that was refused before it did anything: {@code latest} points to the run before it again, unless another has begun since. */
+    public void withdraw() {
+        Path runs = requireNonNull(path.getParent(), "parent");
+        try {
+            if (earlier.isPresent() && latest(runs).map(Path::getFileName).equals(Optional.of(Path.of(runId())))) {
+                setLatest(runs, earlier.get(), Files::createSymbolicLink);
+            }
+        } catch (IOException expected) {
+            // It must not hide the reason for the refusal.
         }
     }
 

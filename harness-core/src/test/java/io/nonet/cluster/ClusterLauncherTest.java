@@ -61,6 +61,27 @@ class ClusterLauncherTest {
     }
 
     @Test
+    void removesAndMentionsLeftoversAndGoesOnIfOneCannotBeRemoved() {
+        provisioner.leftovers.add(new Provisioner.Leftover("cluster stuck", () -> {
+            throw new EnvironmentUnusableException("It is in use.", "Look.");
+        }));
+        provisioner.leftovers.add(new Provisioner.Leftover("cluster killed", () -> provisioner.destroy("killed")));
+        ClusterLauncher launcher = new ClusterLauncher(
+                provisioner, Clock.systemUTC(), true, folder, Duration.ofHours(1), Duration.ofMinutes(1));
+        List<String> told = new ArrayList<>();
+
+        launcher.removeLeftovers(told::add);
+        assertThat(told).satisfiesExactly(line -> assertThat(line).contains("stuck", "in use"), line -> assertThat(line)
+                .contains("cluster killed"));
+
+        provisioner.destroyed.clear();
+        assertThatThrownBy(() -> launcher.launch(
+                        Topology.nineNodes(), "run", Timeline.start(Clock.systemUTC()), KEEPING_NOTHING))
+                .isInstanceOf(UnsupportedOperationException.class);
+        assertThat(provisioner.destroyed).containsExactly("killed", "nonet");
+    }
+
+    @Test
     void renewsExpiredCertificates() {
         Topology topology = Topology.builder()
                 .name("old")
@@ -117,6 +138,12 @@ class ClusterLauncherTest {
     /** A provisioner that can only reserve and destroy. */
     private static final class TestingProvisioner implements PartialProvisioner {
         final List<String> destroyed = new ArrayList<>();
+        final List<Leftover> leftovers = new ArrayList<>();
+
+        @Override
+        public List<Leftover> leftovers(Path workingDirectory) {
+            return leftovers;
+        }
 
         @Override
         public Addresses reserve(Topology topology, Lease lease) {

@@ -42,6 +42,22 @@ class RunFolderTest {
     }
 
     @Test
+    void aRunThatIsWithdrawnHidesNoOther(@TempDir Path folder) {
+        Clock clock = Clock.systemUTC();
+        RunFolder kept = RunFolder.create(folder, "kept", clock);
+        RunFolder.create(folder, "trial", clock);
+        kept.makeLatest();
+
+        RunFolder.create(folder, "refused", clock).withdraw();
+        assertThat(RunFolder.latest(folder).orElseThrow()).hasFileName(kept.runId());
+
+        RunFolder slow = RunFolder.create(folder, "refused-later", clock);
+        RunFolder newer = RunFolder.create(folder, "newer", clock);
+        slow.withdraw();
+        assertThat(RunFolder.latest(folder).orElseThrow()).hasFileName(newer.runId());
+    }
+
+    @Test
     void isNamedAfterTimeAndRun() {
         RunFolder folder = RunFolder.create(runs, "leader-election", NOON);
         assertThat(folder.runId()).isEqualTo("20260301T120000.120Z-leader-election");

@@ -117,6 +117,9 @@ public record Launch(
                 if (interruptible.reserved) {
                     sayKept();
                 }
+                if (!interruptible.hasBegun) {
+                    interruptible.record.folder().withdraw();
+                }
                 throw e;
             }
         }
@@ -197,6 +200,9 @@ public record Launch(
         /** Whether the cluster's name is reserved for this launch, so that the cluster may be removed. */
         private volatile boolean reserved;
 
+        /** Whether it was ever reserved; if not, the launch was refused. */
+        private volatile boolean hasBegun;
+
         private volatile boolean isComplete;
         private volatile boolean isRemoving;
         /** What to print after an interrupt if the name is not reserved; a failed reservation may have left something. */
@@ -267,6 +273,7 @@ public record Launch(
                 try {
                     Addresses addresses = provisioner.reserve(topology, lease);
                     reserved = true;
+                    hasBegun = true;
                     if (lease.detached()) {
                         saveTopology(addresses);
                     }
