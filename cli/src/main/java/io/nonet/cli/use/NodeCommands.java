@@ -87,7 +87,7 @@ public final class NodeCommands {
                 Machine machine = cluster.machine(target);
                 // A busy droplet seems to be down, but may still run the command.
                 if (context.isOnDigitalOcean(name()) || machine.isUp()) {
-                    ProcessBuilder process = onNode(context, name(), target.name(), program, hasTerminal);
+                    ProcessBuilder process = onNode(context, cluster.name(), target.name(), program, hasTerminal);
                     if (!hasTerminal) {
                         process.redirectOutput(Redirect.PIPE).redirectError(Redirect.PIPE);
                     }
@@ -202,7 +202,9 @@ public final class NodeCommands {
             wanted.forEach((node, services) -> {
                 // The input stays empty and open until this process ends; then the script ends, too.
                 List<String> script = List.of("sh", "-c", follow(List.copyOf(services), lines));
-                programs.put(node, onNode(context, name(), node, script, false).redirectInput(Redirect.PIPE));
+                programs.put(
+                        node,
+                        onNode(context, cluster.name(), node, script, false).redirectInput(Redirect.PIPE));
             });
             boolean isSeveral = wanted.size() > 1;
             return NodeProcesses.start(programs, isSeveral).await(terminal, isSeveral, (node, code, printed) -> {

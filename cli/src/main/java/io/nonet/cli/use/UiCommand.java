@@ -46,12 +46,12 @@ public final class UiCommand extends ClusterCommand {
         agents.nomad().ifPresent(api -> web.put(Agent.NOMAD, api.resolve(PATH)));
         Access access = cluster.directory().read();
         BrowserCertificate certificate = password == null
-                ? BrowserCertificate.of(name(), access)
-                : BrowserCertificate.of(name(), access, String.valueOf(password));
+                ? BrowserCertificate.of(cluster.name(), access)
+                : BrowserCertificate.of(cluster.name(), access, String.valueOf(password));
         Path file = cluster.directory().writePkcs12(certificate.file());
         String shown = password == null ? certificate.password() : "(the one you gave)";
         web.forEach((agent, address) -> terminal.print("%-13s%s".formatted(agent.title(), address)));
-        instructions(name(), file, cluster.directory().ca(), shown).forEach(terminal::print);
+        instructions(cluster.name(), file, cluster.directory().ca(), shown).forEach(terminal::print);
         if (cluster.topology().acl()) {
             terminal.print("");
             terminal.print("Then sign in with the operator's token, which is the content of this file:");
