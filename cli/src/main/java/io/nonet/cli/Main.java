@@ -53,6 +53,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -61,6 +62,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 
 /** The {@code nonet} program: parses the command line, runs the command, and turns its result into an exit code. */
@@ -85,6 +88,9 @@ import picocli.CommandLine.Spec;
 public final class Main implements Callable<Integer> {
     /** Picocli refuses less. */
     private static final int NARROWEST_HELP = 55;
+
+    /** Shells and scripts run these unasked. */
+    private static final Set<String> WITHOUT_CATCH_UP = Set.of("completion", "hold-ways", "warm-up");
 
     /** All commands by name. The last two are hidden. */
     private static final Map<String, Supplier<CliCommand>> COMMANDS = new LinkedHashMap<>();
@@ -213,10 +219,30 @@ public final class Main implements Callable<Integer> {
                 name,
                 command -> context.onConnect((found, cluster) ->
                         recorder.connected(found, cluster, command.chosen().inputs())));
+        line.setExecutionStrategy(parsed -> executeAndCatchUp(name, parsed));
         return line.setExecutionExceptionHandler((failure, command, parsed) -> {
             recorder.failed(failure);
             return errors.handleExecutionException(failure, command, parsed);
         });
+    }
+
+    /** Runs a command, and removes droplets that should have ended. */
+    private int executeAndCatchUp(String name, ParseResult parsed) {
+        List<CommandLine> named = parsed.asCommandLineList();
+        if (WITHOUT_CATCH_UP.contains(name) || named.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+            return new RunLast().execute(parsed);
+        }
+        boolean dryRun = named.stream().anyMatch(line -> line.getParseResult().hasMatchedOption("--dry-run"));
+        if (name.equals("down") || name.equals("sweep")) {
+            // They must still find what the user has told them to remove.
+            try {
+                return new RunLast().execute(parsed);
+            } finally {
+                context.catchUpOnDroplets(dryRun);
+            }
+        }
+        context.catchUpOnDroplets(dryRun);
+        return new RunLast().execute(parsed);
     }
 
     private CommandLine parserOf(String name, Function<CliCommand, CliContext> contextOf) {

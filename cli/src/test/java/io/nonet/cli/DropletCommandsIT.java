@@ -34,8 +34,9 @@ class DropletCommandsIT {
             calls = cloud.fake.served().size();
             life.isRemoved();
             assertThat(cloud.fake.served().size() - calls).as("calls of a down").isLessThanOrEqualTo(40);
-            // Calls are 300 ms apart, also across processes, since a JVM takes longer than that to start.
-            assertThat(cloud.fake.mostPerSecond()).as("calls within a second").isLessThanOrEqualTo(4);
+            // Calls are 300 ms apart, also across processes, since a JVM takes longer than that to start. The reaper
+            // adds one a minute.
+            assertThat(cloud.fake.mostPerSecond()).as("calls within a second").isLessThanOrEqualTo(5);
             cloud.assertNothingLeft();
         }
     }

@@ -7,6 +7,7 @@ import io.nonet.digitalocean.fake.Distance;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,9 +39,10 @@ class DropletRunIT {
 
             nonet.stopAt("[reserve]", LIMIT, trial, Process::destroyForcibly);
             cloud.assertSomethingLeft();
-            assertThat(nonet.run(LIMIT, trial + " --dry-run").output()).contains("sweep --on digitalocean");
-            assertThat(nonet.run(LIMIT, "sweep --on digitalocean").exit()).isEqualTo(ExitCode.OK);
-            cloud.assertNothingLeft();
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(cloud::assertNothingLeft);
         }
     }
 

@@ -6,6 +6,7 @@ import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.Distance;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
+import io.nonet.digitalocean.fake.RunningReapers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ final class TestingCloud implements AutoCloseable {
     final FakeDigitalOcean fake;
     final TestingCommands nonet;
 
+    private final Path folder;
     private final ContainerDroplets hardware;
     private final Set<String> foreign;
 
@@ -27,6 +29,7 @@ final class TestingCloud implements AutoCloseable {
     }
 
     TestingCloud(String name, Path folder, Distance distance) {
+        this.folder = folder;
         sharePackedPrograms(folder);
         Clock clock = Clock.systemUTC();
         hardware = ContainerDroplets.start(name + "-" + ProcessHandle.current().pid(), clock);
@@ -54,6 +57,7 @@ final class TestingCloud implements AutoCloseable {
 
     void assertNothingLeft() {
         assertThat(fake.everything()).isEqualTo(foreign);
+        assertThat(RunningReapers.in(folder)).as("reapers").isEmpty();
     }
 
     void assertSomethingLeft() {
@@ -62,6 +66,7 @@ final class TestingCloud implements AutoCloseable {
 
     @Override
     public void close() {
+        RunningReapers.in(folder).forEach(ProcessHandle::destroyForcibly);
         try (hardware) {
             fake.close();
         }

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 
 /**
  * The money that one build may spend. All its processes share a file, which has a line for each launch and for each removal. So the
- * cluster of a killed process goes on counting. Thread-safe.
+ * cluster of a killed process goes on counting until its {@link Reaper} has removed it. Thread-safe.
  *
  * @param limit in US dollars
  */
@@ -72,7 +72,8 @@ record Budget(BigDecimal limit, Path file, Clock clock) {
     /**
      * Counts a cluster from now on.
      *
-     * @return when the budget will be used up if nothing is removed, but not after the plan's expiry
+     * @return when the budget will be used up at the latest, which is if the other clusters are removed now; but not after the plan's
+     *     expiry
      * @throws EnvironmentUnusableException if the rest does not pay for its launch
      */
     Instant admit(Quote quote) {
@@ -91,6 +92,11 @@ record Budget(BigDecimal limit, Path file, Clock clock) {
                                 + ". The rest does not pay for " + quote + ", and at least $" + quote.minimum() + ".",
                         "Raise nonet.budget, or let more tests share a cluster. A daemon of Gradle or mvnd counts as one build until it stops.");
             }
+            Instant now = clock.instant();
+            uses.replaceAll((cluster, other) ->
+                    cluster.equals(run.cluster()) || other.to().isBefore(now)
+                            ? other
+                            : new Use(other.from(), now, other.lines()));
             while (end.isBefore(quote.plan().expires()) && lasts(uses, end.plusSeconds(60))) {
                 end = end.plusSeconds(60);
             }
@@ -102,9 +108,14 @@ record Budget(BigDecimal limit, Path file, Clock clock) {
         });
     }
 
-    /** Stops counting a cluster. */
+    /** Stops counting a cluster. Safe to repeat. */
     void removed(String cluster) {
-        locked(uses -> append("removal " + cluster + " " + clock.instant()));
+        locked(uses -> {
+            Use use = uses.get(cluster);
+            return use != null && use.to().equals(Instant.MAX)
+                    ? append("removal " + cluster + " " + clock.instant())
+                    : file;
+        });
     }
 
     /** Whether the clusters must be removed now. */

@@ -77,8 +77,14 @@ final class BuildProvisioner implements Provisioner {
         Quote quote = check(plan.apply(lease.expires()));
         OperatorAddress operator = settings.operator().get();
         Quote admitted = new Quote(plan.apply(budget.admit(quote)), quote.image(), quote.range(), quote.lines());
-        LOG.info("Run {} has {}. Its keys are in {}", run, quote, lease.directory());
-        DropletProvisioner own = DropletProvisioner.launching(account, folder, admitted, operator, setUp);
+        LOG.info(
+                "Run {} has {}. Its keys are in {}. The droplets are removed when this JVM ends, or at nonet.budget. {}",
+                run,
+                quote,
+                lease.directory(),
+                quote.ifComputerIsOff());
+        DropletProvisioner own =
+                DropletProvisioner.launching(account, folder, admitted, operator, setUp, Optional.of(budget));
         launched.put(topology.name(), own);
         watch(topology.name());
         try {

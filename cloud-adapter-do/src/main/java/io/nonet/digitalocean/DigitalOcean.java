@@ -12,7 +12,6 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,9 +23,6 @@ import java.util.function.Consumer;
  * {@link io.nonet.digitalocean.api.DigitalOceanException} if the API refuses a call, or cannot be reached for two minutes.
  */
 public final class DigitalOcean {
-    /** When a run expires that has only its tag: later than any launch creates the SSH key, whose name contains the expiry. */
-    private static final Duration ONLY_TAG_EXPIRES_AFTER = Duration.ofHours(1);
-
     private static final Duration POWER_LIMIT = Duration.ofMinutes(3);
     private static final Duration POWER_POLL = Duration.ofSeconds(1);
 
@@ -38,14 +34,20 @@ public final class DigitalOcean {
     private final Clock clock;
     private final Journal journal;
     private final CancellablePauses launchPauses;
+    private final Optional<Reapers> reapers;
 
     /**
-     * Connects to nothing yet.
+     * Connects to nothing yet. Its runs have no {@link Reaper}, so launch them in the account of {@link DropletPlace}.
      *
      * @param exchange sends the API calls
      * @param journals the folder for the {@link Journal} of each run; created when needed
      */
     public DigitalOcean(Exchange exchange, Pauses pauses, Clock clock, Path journals) {
+        this(exchange, pauses, clock, journals, Optional.empty());
+    }
+
+    DigitalOcean(Exchange exchange, Pauses pauses, Clock clock, Path journals, Optional<Reapers> reapers) {
+        this.reapers = reapers;
         this.pauses = pauses;
         this.clock = clock;
         this.launchPauses = new CancellablePauses(pauses);
@@ -54,7 +56,7 @@ public final class DigitalOcean {
     }
 
     /**
-     * Checks whether a launch is possible, and what it costs; creates nothing. Checks token, account, region, sizes, image, name,
+     * Checks whether a launch is possible, and what it costs; creates nothing. Checks token, account, region, sizes, image,
      * network, droplet limit and price.
      *
      * @throws LaunchPlan.UnavailableChoiceException if the region or a size is not available
@@ -132,7 +134,18 @@ public final class DigitalOcean {
      * @param progress gets the resources that are left each time when they are listed
      */
     public int down(RunId run, Consumer<RunResources> progress) {
-        return new Teardown(api, pauses, journal, run, progress).run();
+        int removed = new Teardown(api, pauses, journal, run, progress).run();
+        reapers.ifPresent(all -> all.removed(run, removed > 0));
+        return removed;
+    }
+
+    Optional<Reapers> reapers() {
+        return reapers;
+    }
+
+    /** Asks by one call, which it does not repeat. */
+    boolean hasDroplets(RunId run) {
+        return api.hasDropletsOnce(run.tag());
     }
 
     /** Whether the run was launched from this computer, and may have resources left. */
@@ -196,26 +209,6 @@ public final class DigitalOcean {
     /** All runs with resources, oldest first. */
     public List<RunResources> runs() {
         return RunResources.all(api);
-    }
-
-    /**
-     * The runs that {@code nonet sweep} removes, oldest first.
-     *
-     * @param olderThan selects the runs that were launched at least that long ago. Zero selects all, even one from a computer whose
-     *     clock is ahead. Empty selects the expired runs; a run that has only its tag expires an hour after its launch.
-     */
-    public List<RunResources> overdue(Optional<Duration> olderThan) {
-        Instant now = clock.instant();
-        return runs().stream()
-                .filter(run -> olderThan
-                        .map(age ->
-                                age.isZero() || !run.run().started().plus(age).isAfter(now))
-                        .orElseGet(() -> !expiry(run).isAfter(now)))
-                .toList();
-    }
-
-    private static Instant expiry(RunResources run) {
-        return run.expires().orElse(run.run().started().plus(ONLY_TAG_EXPIRES_AFTER));
     }
 
     /** The pauses of launches; a pausing launch fails within a second after {@link #cancel}. */

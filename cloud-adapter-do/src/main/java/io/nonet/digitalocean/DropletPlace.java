@@ -8,20 +8,31 @@ import io.nonet.digitalocean.api.HttpExchange;
 import io.nonet.digitalocean.api.Pauses;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Finds the clusters on DigitalOcean that were launched from a working directory, and launches those of tests. */
 public final class DropletPlace implements ClusterPlace {
-    /** Beside the folders of clusters, whose names cannot begin with a dot. */
-    private static final String JOURNALS = ".nonet/.digitalocean";
+    /** How long a command that has other work waits for an answer of the API. */
+    private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(10);
 
     /** The account of the token in the environment variables. */
     public static DigitalOcean account(Path workingDirectory, Map<String, String> environment, Clock clock) {
-        HttpExchange exchange = new HttpExchange(ApiAccess.from(environment), HttpExchange.DEFAULT_LIMIT);
-        return new DigitalOcean(exchange, Pauses.real(), clock, workingDirectory.resolve(JOURNALS));
+        return account(workingDirectory, environment, clock, HttpExchange.DEFAULT_LIMIT);
+    }
+
+    private static DigitalOcean account(
+            Path workingDirectory, Map<String, String> environment, Clock clock, Duration callLimit) {
+        return new DigitalOcean(
+                new HttpExchange(ApiAccess.from(environment), callLimit),
+                Pauses.real(),
+                clock,
+                Journal.of(workingDirectory, clock).folder(),
+                Optional.of(new Reapers(environment, clock)));
     }
 
     /** The provisioner for the clusters of a working directory. It needs the token only once it calls the API. */
@@ -54,11 +65,14 @@ public final class DropletPlace implements ClusterPlace {
     }
 
     @Override
-    public List<String> leftovers(Path workingDirectory) {
-        return provisioner(workingDirectory, Map.of(), Clock.systemUTC()).abandoned().stream()
-                .map(run -> "A command or a test that was killed has left run " + run
-                        + " on DigitalOcean, which costs money." + " Remove it: nonet sweep --on digitalocean, in "
-                        + workingDirectory)
-                .toList();
+    public void catchUp(Path workingDirectory, Map<String, String> environment, Clock clock, Consumer<String> say) {
+        Supplier<DigitalOcean> account = () -> account(workingDirectory, environment, clock, CATCH_UP_LIMIT);
+        new CatchUp(
+                        new Reapers(environment, clock),
+                        workingDirectory.toAbsolutePath().normalize(),
+                        account,
+                        Pauses.real(),
+                        say)
+                .run();
     }
 }

@@ -32,7 +32,7 @@ import java.math.MathContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +43,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +69,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     private volatile @Nullable CompletableFuture<Void> programsPrepared;
     private @Nullable DigitalOcean account;
 
-    private record Launch(Quote quote, OperatorAddress operator, MachineSetUp setUp) {}
+    private record Launch(Quote quote, OperatorAddress operator, MachineSetUp setUp, Optional<Budget> budget) {}
 
     private record Connections(RunId run, SshAccess access, List<SshMachine> machines) {}
 
@@ -107,8 +108,19 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
      */
     public static DropletProvisioner launching(
             DigitalOcean account, Path workingDirectory, Quote quote, OperatorAddress operator, MachineSetUp setUp) {
+        return launching(account, workingDirectory, quote, operator, setUp, Optional.empty());
+    }
+
+    /** The same for a cluster that ends when a budget is used up. */
+    static DropletProvisioner launching(
+            DigitalOcean account,
+            Path workingDirectory,
+            Quote quote,
+            OperatorAddress operator,
+            MachineSetUp setUp,
+            Optional<Budget> budget) {
         return new DropletProvisioner(
-                () -> account, workingDirectory, Map.of(), Optional.of(new Launch(quote, operator, setUp)));
+                () -> account, workingDirectory, Map.of(), Optional.of(new Launch(quote, operator, setUp, budget)));
     }
 
     /** The account; always the same object, since it limits the rate of its own calls only. */
@@ -163,6 +175,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                 false);
         state.create(cluster, key);
         try {
+            startReaper(planned, lease);
             return save(state, cluster.withDroplets(account().up(quote, planned.operator(), key.publicLine())));
         } catch (RuntimeException | Error e) {
             // While the run may have resources left, nonet down needs its ID from the local state.
@@ -177,10 +190,30 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         }
     }
 
-    /** Saves created droplets. Removes them if that fails, or if their addresses are unusable. */
+    /** Before anything is created. Until it is {@linkplain #keep kept}, every cluster ends with this process. */
+    private void startReaper(Launch planned, Lease lease) {
+        LaunchPlan plan = planned.quote().plan();
+        account().reapers().ifPresent(reapers -> {
+            try {
+                reapers.watch(new RunEnd(
+                        plan.run(),
+                        project(),
+                        plan.expires(),
+                        Optional.of(lease.owner()),
+                        planned.budget(),
+                        reapers.fingerprint()));
+            } catch (EnvironmentUnusableException e) {
+                reapers.removed(plan.run(), true);
+                throw e;
+            }
+        });
+    }
+
+    /** Saves created droplets. Removes them if that fails, if their addresses are unusable, or if they have no reaper. */
     private Addresses save(LocalState state, DropletCluster created) {
         try {
             Addresses addresses = created.addresses();
+            account().reapers().ifPresent(reapers -> reapers.requireRunning(created.run()));
             state.write(created);
             return addresses;
         } catch (RuntimeException e) {
@@ -267,6 +300,14 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     public void complete(String cluster) {
         LocalState state = state(cluster);
         state.read().map(DropletCluster::asComplete).ifPresent(state::write);
+    }
+
+    /** Lets a cluster of {@code nonet up} outlive this process, until it expires. Does nothing for other clusters. */
+    @Override
+    public void keep(String cluster) {
+        state(cluster).read().filter(known -> known.lease().detached()).ifPresent(known -> account()
+                .reapers()
+                .ifPresent(reapers -> reapers.detach(known.run())));
     }
 
     /**
@@ -435,20 +476,22 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                 .toList();
     }
 
-    /** The runs of this folder that a process has launched only for itself, and did not remove before it ended. */
-    public List<RunId> abandoned() {
-        List<RunId> runs = new ArrayList<>();
-        for (LocalState state : LocalState.all(workingDirectory)) {
-            try {
-                state.read()
-                        .filter(known -> !known.lease().detached()
-                                && !known.lease().owner().isAlive())
-                        .ifPresent(known -> runs.add(known.run()));
-            } catch (EnvironmentUnusableException unreadable) {
-                // Its owner is unknown, so it stays until it expires.
-            }
-        }
-        return runs;
+    /** The runs that were launched from this folder, even if its {@code .nonet/} was deleted. Needs the token, but connects to nothing. */
+    public List<RunId> ownRuns() {
+        return ownEnds().map(RunEnd::run).distinct().toList();
+    }
+
+    /** Those of {@link #ownRuns} that should have ended by now, each with the reason. */
+    public Map<RunId, String> dueRuns(Instant now) {
+        Map<RunId, String> due = new LinkedHashMap<>();
+        ownEnds().forEach(end -> end.due(now).ifPresent(why -> due.put(end.run(), why)));
+        return due;
+    }
+
+    private Stream<RunEnd> ownEnds() {
+        Stream<RunEnd> ofUser = account().reapers().stream().flatMap(reapers -> reapers.all().stream());
+        return Stream.concat(LocalState.ends(project()).stream(), ofUser.filter(end -> end.project()
+                .equals(project())));
     }
 
     /** The price of a cluster, such as {@code $0.10716 an hour}; empty if it has no local state. */
@@ -467,7 +510,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                 Duration expiredFor = Duration.between(known.lease().expires(), now);
                 throw new EnvironmentUnusableException(
                         "Cluster " + cluster + " has expired: run " + known.run() + " ended " + expiredFor.toMinutes()
-                                + " min ago, but its droplets cost " + Quote.dollars(known.hourly())
+                                + " min ago. Its droplets cost " + Quote.dollars(known.hourly())
                                 + " an hour until they are removed.",
                         "Remove it: nonet down --name " + cluster + ".");
             }
@@ -497,6 +540,10 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     /** The folder for the files of background processes that keep SSH tunnels to a cluster open; it may not exist yet. */
     public Path tunnelFolder(String cluster) {
         return state(cluster).tunnelFolder();
+    }
+
+    private Path project() {
+        return workingDirectory.toAbsolutePath().normalize();
     }
 
     private LocalState state(String cluster) {

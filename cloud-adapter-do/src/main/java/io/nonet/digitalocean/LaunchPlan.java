@@ -153,15 +153,8 @@ public record LaunchPlan(
         return slug.matches("debian-[0-9]{1,3}-x64") ? Integer.parseInt(slug.split("-", -1)[1]) : -1;
     }
 
-    /** The range of the new VPC. Checks first that the cluster's name is free, and that the region has a VPC already. */
+    /** The range of the new VPC. Checks first that the region has a VPC already. */
     private Subnet range(List<Vpc> vpcs) {
-        vpcs.stream().flatMap(vpc -> RunId.ofResourceName(vpc.name()).stream()).forEach(other -> {
-            if (other.cluster().equals(run.cluster())) {
-                throw new EnvironmentUnusableException(
-                        "There is already a cluster " + run.cluster() + ": run " + other + ".",
-                        "Use another name, or remove that run first.");
-            }
-        });
         if (vpcs.stream().noneMatch(vpc -> vpc.region().equals(region))) {
             throw new EnvironmentUnusableException(
                     "There is no VPC in " + region

@@ -78,6 +78,42 @@ record LocalState(Path path) {
         }
     }
 
+    /** When the runs of a working directory end, as far as their state tells. Leaves out those whose state cannot be read. */
+    static List<RunEnd> ends(Path workingDirectory) {
+        List<RunEnd> ends = new ArrayList<>();
+        for (LocalState state : all(workingDirectory)) {
+            try {
+                state.read().ifPresent(known -> {
+                    Lease lease = known.lease();
+                    Optional<Owner> owner = lease.detached()
+                            ? Optional.empty()
+                            : Optional.of(RunEnd.seenFromHere(lease.owner(), state.text("/lease/mark")));
+                    ends.add(new RunEnd(known.run(), workingDirectory, lease.expires(), owner, Optional.empty(), ""));
+                });
+            } catch (EnvironmentUnusableException unreadable) {
+                // A command that uses the cluster reports that.
+            }
+        }
+        return ends;
+    }
+
+    /** Whether this is the state of that run. */
+    boolean isOf(RunId run) {
+        return text("/run").equals(run.toString());
+    }
+
+    /** One value of the description; empty if it cannot be read. It parses no topology, since a reaper lacks the libraries for that. */
+    private String text(String pointer) {
+        try {
+            return new JsonMapper()
+                    .readTree(Files.readString(path.resolve(CLUSTER)))
+                    .at(pointer)
+                    .asText();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     boolean exists() {
         return Files.exists(path.resolve(CLUSTER));
     }
@@ -211,7 +247,7 @@ record LocalState(Path path) {
     /** Deletes these files, and the folder if it is empty then. */
     void delete() {
         try {
-            for (String suffix : SshAccess.HOST_KEYS_SUFFIXES) {
+            for (String suffix : List.of(SshAccess.HOST_KEYS_PART, SshAccess.HOST_KEYS_LOCK)) {
                 Files.deleteIfExists(path.resolve(HOST_KEYS + suffix));
             }
             for (String file : List.of(KEY, HOST_KEYS, CLUSTER + PART, CLUSTER)) {
@@ -282,6 +318,7 @@ record LocalState(Path path) {
             json.putObject("lease")
                     .put("run", lease.run())
                     .put("owner", lease.owner().toString())
+                    .put("mark", RunEnd.markOf(lease.owner()))
                     .put("detached", lease.detached())
                     .put("expires", lease.expires().toString())
                     .put("directory", lease.directory().toString());

@@ -39,6 +39,17 @@ public record Quote(LaunchPlan plan, String image, Subnet range, List<Line> line
         return cost(Duration.between(plan.run().started(), plan.expires()));
     }
 
+    /** The most that the droplets cost in 30 days if nothing removes them. */
+    public BigDecimal monthly() {
+        return cost(Duration.ofDays(30));
+    }
+
+    /** What the droplets cost if this computer cannot remove them, as a sentence. */
+    public String ifComputerIsOff() {
+        return "If this computer is off or offline then, they go on costing up to $" + monthly()
+                + " a month, until Nonet next runs here with the token.";
+    }
+
     /** The price if all droplets are deleted at once. */
     public BigDecimal minimum() {
         return cost(Duration.ZERO);

@@ -8,6 +8,7 @@ import io.nonet.digitalocean.api.ApiValue.Tag;
 import io.nonet.digitalocean.api.ApiValue.Vpc;
 import io.nonet.digitalocean.api.DigitalOceanApi;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +34,9 @@ public record RunResources(
         List<Vpc> vpcs,
         List<SshKey> keys,
         List<Tag> tags) {
+    /** When a run expires that has only its tag: later than any launch creates the SSH key, whose name contains the expiry. */
+    private static final Duration ONLY_TAG_EXPIRES_AFTER = Duration.ofHours(1);
+
     /** Leaves out the firewalls, VPCs, keys and tags of others. */
     public RunResources {
         firewalls = named(run, firewalls);
@@ -118,6 +122,16 @@ public record RunResources(
                 .flatMap(droplet -> droplet.tags().stream())
                 .flatMap(tag -> RunId.expiryOfTag(tag).stream());
         return Stream.concat(ofNames, ofTags).findFirst();
+    }
+
+    /** A run that has only its tag expires an hour after its launch. */
+    public boolean hasExpired(Instant now) {
+        return !expires().orElse(run.started().plus(ONLY_TAG_EXPIRES_AFTER)).isAfter(now);
+    }
+
+    /** Whether it was launched at least that long ago. True for zero, even if it is from a computer whose clock is ahead. */
+    public boolean isOlderThan(Duration age, Instant now) {
+        return age.isZero() || !run.started().plus(age).isAfter(now);
     }
 
     /** The price of all droplets in US dollars an hour; the other resources are free. */

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,13 +86,29 @@ class BuildProvisionerTest {
         account.time.pause(Duration.ofMinutes(130));
         fork.removeIfTooDear("long");
         assertThat(account.ourDroplets()).isEqualTo(9);
-        assertThat(account.elsewhere().overdue(Optional.empty())).isEmpty();
+        assertThat(account.elsewhere().runs()).noneMatch(found -> found.hasExpired(account.time.instant()));
         assertThat(account.elsewhere().runs().get(0).expires().orElseThrow())
                 .isBefore(account.time.instant().plus(Duration.ofMinutes(10)));
 
         account.time.pause(Duration.ofMinutes(8));
         fork.removeIfTooDear("long");
         account.assertNothingLeft("the end of the budget");
+    }
+
+    @Test
+    void clusterDoesNotExpireWhileTheBudgetLastsBecauseAnotherWasRemoved() {
+        account.fake.limitDroplets(30);
+        BuildProvisioner fork = fork("0.50", "sgp1");
+        reserve(fork, "short");
+        reserve(fork, "long");
+        fork.destroy("short");
+
+        account.time.pause(Duration.ofMinutes(210));
+        fork.removeIfTooDear("long");
+
+        assertThat(account.elsewhere().runs())
+                .singleElement()
+                .matches(found -> !found.hasExpired(account.time.instant()));
     }
 
     @Test

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import okhttp3.Headers;
 import org.junit.jupiter.api.Test;
@@ -115,7 +114,7 @@ class FaultMatrixTest {
     void killedAtAnyCallLeavesNothingAfterSweep(boolean done) {
         killedAtAnyCall(done, FakeBehavior.calm(), (account, run) -> {
             DigitalOcean ocean = account.elsewhere();
-            ocean.overdue(Optional.of(Duration.ZERO)).forEach(found -> ocean.down(found.run()));
+            ocean.runs().forEach(found -> ocean.down(found.run()));
         });
     }
 

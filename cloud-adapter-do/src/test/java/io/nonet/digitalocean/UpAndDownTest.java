@@ -216,7 +216,7 @@ class UpAndDownTest {
         account.fake.removeTag(RunId.COMMON_TAG);
         DigitalOcean ocean = account.elsewhere();
         if (swept) {
-            assertThat(ocean.overdue(Optional.of(Duration.ZERO)))
+            assertThat(ocean.runs())
                     .singleElement()
                     .satisfies(
                             found -> assertThat(found.droplets()).hasSize(9),
@@ -566,13 +566,13 @@ class UpAndDownTest {
         LaunchPlan plan = account.plan();
         TestingAccount.up(ocean, plan);
         account.time.pause(Duration.ofHours(3));
-        assertThat(ocean.overdue(Optional.empty())).isEmpty();
-        assertThat(ocean.overdue(Optional.of(Duration.ofHours(4)))).isEmpty();
-        assertThat(ocean.overdue(Optional.of(Duration.ofHours(2)))).hasSize(1);
-        account.time.pause(Duration.ofHours(1));
-        assertThat(ocean.overdue(Optional.empty()))
-                .extracting(RunResources::run)
-                .containsExactly(plan.run());
+        RunResources found = ocean.runs().get(0);
+        assertThat(found.hasExpired(account.time.instant())).isFalse();
+        assertThat(found.isOlderThan(Duration.ofHours(4), account.time.instant()))
+                .isFalse();
+        assertThat(found.isOlderThan(Duration.ofHours(2), account.time.instant()))
+                .isTrue();
+        assertThat(found.hasExpired(plan.expires())).isTrue();
     }
 
     @Test
@@ -581,10 +581,10 @@ class UpAndDownTest {
         RunId run = new RunId("nonet", ahead, "1f0c");
         account.fake.addTag(run.tag());
         DigitalOcean ocean = account.elsewhere();
-        assertThat(ocean.overdue(Optional.of(Duration.ofSeconds(1)))).isEmpty();
-        assertThat(ocean.overdue(Optional.of(Duration.ZERO)))
-                .extracting(RunResources::run)
-                .containsExactly(run);
+        RunResources found = ocean.runs().get(0);
+        assertThat(found.isOlderThan(Duration.ofSeconds(1), account.time.instant()))
+                .isFalse();
+        assertThat(found.isOlderThan(Duration.ZERO, account.time.instant())).isTrue();
     }
 
     @Test
@@ -593,9 +593,10 @@ class UpAndDownTest {
         RunId run = account.plan().run();
         account.fake.addTag(run.tag());
         account.time.pause(Duration.ofMinutes(59));
-        assertThat(ocean.overdue(Optional.empty())).isEmpty();
+        assertThat(ocean.runs()).noneMatch(found -> found.hasExpired(account.time.instant()));
         account.time.pause(Duration.ofMinutes(1));
-        ocean.overdue(Optional.empty()).forEach(found -> ocean.down(found.run()));
+        assertThat(ocean.runs()).singleElement().matches(found -> found.hasExpired(account.time.instant()));
+        ocean.down(run);
         account.assertNothingLeft("a sweep");
     }
 

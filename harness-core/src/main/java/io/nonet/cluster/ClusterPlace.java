@@ -2,11 +2,11 @@ package io.nonet.cluster;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 
 /**
  * A provider of clusters other than this computer's container engine, such as a cloud. {@link ServiceLoader} finds it, so it has a
@@ -36,10 +36,13 @@ public interface ClusterPlace {
         return Optional.empty();
     }
 
-    /** A sentence for each cluster of this folder that a killed process has left, and that costs money. Connects to nothing. */
-    default List<String> leftovers(Path workingDirectory) {
-        return List.of();
-    }
+    /**
+     * Removes the clusters that cost money and should have ended: this folder's, and this user's. Without credentials it only names them.
+     * Connects to nothing if there are none, and a failure is only a message.
+     *
+     * @param say gets each message
+     */
+    default void catchUp(Path workingDirectory, Map<String, String> environment, Clock clock, Consumer<String> say) {}
 
     /** Asks all providers for the provisioner of an existing cluster. */
     static Optional<Provisioner> find(

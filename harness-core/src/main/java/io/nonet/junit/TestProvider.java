@@ -30,6 +30,8 @@ record TestProvider(Path folder, Supplier<Provisioner> connect) {
     static TestProvider choose(
             RunSettings settings, Optional<String> running, Path here, Map<String, String> environment, Clock clock) {
         Path usual = settings.workingDirectory();
+        Path project = projectOf(here);
+        places().forEach(place -> place.catchUp(project, environment, clock, LOG::warn));
         if (running.isPresent()) {
             String name = running.get();
             Optional<Path> ofDroplets = Stream.concat(upwards(usual), upwards(here))
@@ -45,8 +47,6 @@ record TestProvider(Path folder, Supplier<Provisioner> connect) {
                         return settings.docker();
                     }));
         }
-        Path project = projectOf(here);
-        places().flatMap(place -> place.leftovers(project).stream()).forEach(warning -> LOG.warn("{}", warning));
         return settings.cloud()
                 .map(cloud -> new TestProvider(project, () -> places().flatMap(place ->
                                 place.forTests(cloud, project, settings.properties(), environment, clock).stream())

@@ -9,7 +9,7 @@ import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.digitalocean.DropletPlace;
 import io.nonet.digitalocean.DropletProvisioner;
-import io.nonet.digitalocean.RunId;
+import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.pipeline.internal.host.Host;
@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -98,20 +98,23 @@ public record CliContext(
 
     /** For a command that launches a cluster in Docker: its user may believe that it runs on this folder's droplets. */
     public void warnOfDroplets() {
-        List<String> abandoned =
-                droplets.abandoned().stream().map(RunId::cluster).toList();
-        droplets.names().stream()
-                .filter(name -> !abandoned.contains(name))
+        droplets.names()
                 .forEach(name -> terminal.say("nonet: warning: this launches a cluster in your local Docker. Cluster "
                         + name + " on DigitalOcean is not used, and still costs money; --cluster " + name
                         + " runs scenarios and trials there."));
-        warnOfAbandonedDroplets();
     }
 
-    public void warnOfAbandonedDroplets() {
-        droplets.abandoned()
-                .forEach(run -> terminal.say("nonet: warning: a command or a test that was killed has left run " + run
-                        + " on DigitalOcean, which costs money. Remove it: ./nonet sweep --on digitalocean"));
+    /**
+     * Removes this user's and this folder's droplets that should have ended. Without the token it only names them.
+     *
+     * @param dryRun whether to name them only, too
+     */
+    public void catchUpOnDroplets(boolean dryRun) {
+        Map<String, String> variables = new HashMap<>(environment);
+        if (dryRun) {
+            variables.remove(ApiAccess.TOKEN);
+        }
+        new DropletPlace().catchUp(workingDirectory, variables, clock, message -> terminal.say("nonet: " + message));
     }
 
     /**

@@ -104,7 +104,6 @@ final class CloudLaunch extends CommandOptions {
         if (mostCost != null && (mostCost.signum() <= 0 || Math.abs((long) mostCost.scale()) > MOST_DIGITS)) {
             throw wrong("--max-cost: expected dollars an hour above 0, such as 0.15, found " + mostCost);
         }
-        context.warnOfAbandonedDroplets();
         Map<Role, String> byRole = sizes();
         DigitalOcean account = context.droplets().account();
         if (binaries == Binaries.UPLOAD) {
@@ -147,6 +146,7 @@ final class CloudLaunch extends CommandOptions {
                 .put("droplets", quote.plan().topology().nodes().size())
                 .put("dollarsAnHour", quote.hourly())
                 .put("dollarsUntilExpiry", quote.untilExpiry())
+                .put("dollarsAMonth", quote.monthly())
                 .put("expires", quote.plan().expires().toString())
                 .toPrettyString();
     }
@@ -154,7 +154,8 @@ final class CloudLaunch extends CommandOptions {
     private static String price(Quote quote) {
         LaunchPlan plan = quote.plan();
         Duration lifetime = Duration.between(plan.run().started(), plan.expires());
-        return quote + ", $" + quote.untilExpiry().toPlainString() + " for " + HumanText.duration(lifetime) + ".";
+        return quote + ", $" + quote.untilExpiry().toPlainString() + " for " + HumanText.duration(lifetime) + ".\n"
+                + "Nonet removes them after that time at the latest. " + quote.ifComputerIsOff();
     }
 
     /**

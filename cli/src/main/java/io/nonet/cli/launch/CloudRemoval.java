@@ -13,12 +13,10 @@ import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 
 /** Removes runs on DigitalOcean, for {@code nonet down} and {@code nonet sweep}. */
 record CloudRemoval(CliContext context) {
@@ -34,8 +32,8 @@ record CloudRemoval(CliContext context) {
     private int remove(RunId run, Optional<RunResources> lastSeen) {
         AtomicReference<Optional<RunResources>> last = new AtomicReference<>(lastSeen);
         int removed;
-        try (InterruptHandler handler = new InterruptHandler(
-                signal -> context.terminal().say(interrupted(run, requireNonNull(last.get()))))) {
+        try (InterruptHandler handler =
+                new InterruptHandler(signal -> context.terminal().say(interrupted(run, requireNonNull(last.get()))))) {
             removed = context.droplets().account().down(run, seen -> last.set(Optional.of(seen)));
             handler.blockIfEnding();
         }
@@ -46,62 +44,71 @@ record CloudRemoval(CliContext context) {
     /** The message after an interrupted removal. */
     static String interrupted(RunId run, Optional<RunResources> last) {
         return "nonet: interrupted; remaining resources of run " + run + " cost money until they are removed"
-                + last.map(seen -> ". At the last check there were: " + seen)
-                        .orElse("")
+                + last.map(seen -> ". At the last check there were: " + seen).orElse("")
                 + ". Remove them: nonet down --on digitalocean --run " + run;
     }
 
-    /**
-     * Removes the run of a cluster: the one that was launched from this folder, else the only one with the cluster's name.
-     *
-     * @throws EnvironmentUnusableException if there are several
-     */
+    /** Removes the run of a cluster that was launched from this folder. Only names other runs with the cluster's name. */
     void down(String cluster) {
         DropletProvisioner droplets = context.droplets();
-        List<RunId> runs = droplets.run(cluster).map(List::of).orElseGet(() -> droplets.account().runs().stream()
-                .map(RunResources::run)
+        List<RunId> own = droplets.run(cluster).map(List::of).orElseGet(() -> droplets.ownRuns().stream()
                 .filter(run -> run.cluster().equals(cluster))
                 .toList());
-        if (runs.size() > 1) {
-            throw new EnvironmentUnusableException(
-                    "Cluster " + cluster + " has several runs on DigitalOcean: "
-                            + runs.stream().map(RunId::toString).collect(Collectors.joining(", ")) + ".",
-                    "Choose one: nonet down --on digitalocean --run ID.");
+        if (!own.isEmpty()) {
+            own.forEach(this::down);
+            return;
         }
-        if (runs.isEmpty()) {
-            context.terminal().print("There is no cluster " + cluster + " on DigitalOcean; nothing to remove.");
-        } else {
-            down(runs.get(0));
-        }
+        List<RunResources> others = droplets.account().runs().stream()
+                .filter(found -> found.run().cluster().equals(cluster))
+                .toList();
+        context.terminal()
+                .print("There is no cluster " + cluster
+                        + " on DigitalOcean that was launched from this folder; nothing was removed.");
+        others.forEach(this::sayLeft);
+    }
+
+    private void sayLeft(RunResources other) {
+        context.terminal()
+                .print("Run " + other.run() + " (" + age(other) + ") stays, since it was not launched from this folder."
+                        + " If it is yours, remove it: nonet down --on digitalocean --run " + other.run());
     }
 
     /**
-     * Removes old runs.
+     * Removes this folder's runs that should have ended, and anybody's that have expired: whoever launched those was told that they end
+     * then.
      *
-     * @param olderThan removes runs that were launched at least this long ago; empty for runs that have expired
+     * @param olderThan instead selects the runs that were launched at least this long ago. Of those from other folders, it still removes
+     *     only the expired ones.
      * @param cluster removes only runs of this cluster; empty for runs of any
      */
     void sweep(Optional<Duration> olderThan, Optional<String> cluster, boolean dryRun) {
-        List<RunResources> runs = context.droplets().account().overdue(olderThan).stream()
-                .filter(found -> cluster.map(found.run().cluster()::equals).orElse(true))
-                .toList();
-        Map<RunId, String> reasons = new LinkedHashMap<>();
-        context.droplets().abandoned().stream()
-                .filter(run -> cluster.map(run.cluster()::equals).orElse(true))
-                .forEach(run -> reasons.put(run, "whose command has ended"));
-        runs.forEach(found -> reasons.put(found.run(), age(found) + ": " + found));
+        Instant now = context.clock().instant();
+        List<RunId> own = context.droplets().ownRuns();
+        Map<RunId, String> due = context.droplets().dueRuns(now);
+        List<RunResources> runs = new ArrayList<>();
+        for (RunResources found : context.droplets().account().runs()) {
+            RunId run = found.run();
+            boolean isSelected = due.containsKey(run)
+                    || olderThan.map(age -> found.isOlderThan(age, now)).orElse(found.hasExpired(now));
+            if (!isSelected || !cluster.orElse(run.cluster()).equals(run.cluster())) {
+                continue;
+            }
+            if (own.contains(run) || found.hasExpired(now)) {
+                runs.add(found);
+            } else {
+                sayLeft(found);
+            }
+        }
         List<String> failures = new ArrayList<>();
-        for (RunId run : reasons.keySet()) {
+        for (RunResources found : runs) {
+            RunId run = found.run();
+            String why = due.containsKey(run) ? "since " + due.get(run) : age(found);
             context.terminal()
-                    .print((dryRun ? "Would remove run " : "Removing run ") + run + ", " + reasons.get(run) + ".");
+                    .print((dryRun ? "Would remove run " : "Removing run ") + run + ", " + why + ": " + found + ".");
             if (!dryRun) {
                 // If one run cannot be removed, still remove the others: they cost money.
                 try {
-                    remove(
-                            run,
-                            runs.stream()
-                                    .filter(found -> found.run().equals(run))
-                                    .findFirst());
+                    remove(run, Optional.of(found));
                 } catch (DigitalOceanException | EnvironmentUnusableException e) {
                     failures.add(run + ": " + e.getMessage());
                 }
@@ -112,7 +119,7 @@ record CloudRemoval(CliContext context) {
                     "Some runs could not be removed and still cost money: " + String.join("; ", failures),
                     "Run nonet sweep again, or remove one run: nonet down --on digitalocean --run ID.");
         }
-        if (reasons.isEmpty()) {
+        if (runs.isEmpty()) {
             context.terminal().say("There is nothing to sweep on DigitalOcean.");
         }
     }
@@ -120,8 +127,6 @@ record CloudRemoval(CliContext context) {
     private String age(RunResources found) {
         Instant now = context.clock().instant();
         return "launched " + HumanText.duration(Duration.between(found.run().started(), now)) + " ago"
-                + found.expires()
-                        .map(end -> ", " + HumanText.expiry(end, now))
-                        .orElse("");
+                + found.expires().map(end -> ", " + HumanText.expiry(end, now)).orElse("");
     }
 }

@@ -34,7 +34,7 @@ public final class CloudRun extends CommandOptions {
             names = "--ttl",
             paramLabel = "TIME",
             description =
-                    "On DigitalOcean: how long the cluster is valid, after which any nonet sweep removes it. Default: 4h.")
+                    "On DigitalOcean: the time after which the droplets are removed, even if the run has not ended. Default: 4h.")
     private Duration lifetime = CloudLaunch.DEFAULT_LIFETIME;
 
     private Optional<String> binaries = Optional.empty();
@@ -93,6 +93,11 @@ public final class CloudRun extends CommandOptions {
                     try {
                         return work.applyAsInt(name);
                     } finally {
+                        if (!quote.plan().expires().isAfter(context.clock().instant())) {
+                            context.terminal()
+                                    .say("nonet: the droplets ended at their --ttl of " + HumanText.duration(lifetime)
+                                            + ", before the run did. Give it a longer one.");
+                        }
                         context.terminal().say("nonet: removing the droplets ...");
                         context.droplets().cost(name, context.clock().instant()).ifPresent(cost::set);
                     }

@@ -79,7 +79,7 @@ public final class PowerCommands {
         @Override
         protected int finished(Cluster cluster) {
             if (words.isEmpty() && context.isOnDigitalOcean(name())) {
-                terminal.say("Its droplets still cost the same, until nonet down.");
+                terminal.say("Its droplets still cost the same, and are removed at their --ttl or by nonet down.");
             }
             return ExitCode.OK;
         }

@@ -32,8 +32,8 @@ public final class RemovalCommands {
                         + " containers, volumes, network, control groups and certificates. It first saves the agents' logs for the cluster's report. Safe to repeat.",
                 "A cluster that nonet up launched in another project's folder stays, as long as that folder exists.",
                 "On DigitalOcean it removes a run's droplets, VPC, firewall, key and tags, even after an"
-                        + " interrupted launch or removal, from any computer that has the token. A cluster that was"
-                        + " launched from this folder does not need --on."
+                        + " interrupted launch or removal. A cluster that was launched from this folder does not need --on."
+                        + " Any other needs --run, which works from any computer that has the token."
             },
             footer = {
                 "  ./nonet down",
@@ -47,8 +47,8 @@ public final class RemovalCommands {
         @Option(
                 names = "--run",
                 paramLabel = "ID",
-                description = "On DigitalOcean: the ID of the run. Default: the run that was launched from this folder,"
-                        + " else the only run with the cluster's name.")
+                description =
+                        "On DigitalOcean: the ID of the run. Default: the run that was launched from this folder.")
         private @Nullable String run;
 
         @Override
@@ -72,7 +72,7 @@ public final class RemovalCommands {
                 terminal.print("There is no cluster " + name + "; nothing to remove.");
                 if (context.environment().containsKey(ApiAccess.TOKEN)) {
                     terminal.say("For a cluster on DigitalOcean that was launched from another folder, add --on"
-                            + " digitalocean.");
+                            + " digitalocean --run ID.");
                 }
             }
             other.ifPresent(cluster -> terminal.say(Project.ownerOf(cluster) + " It stays."));
@@ -116,9 +116,9 @@ public final class RemovalCommands {
             description = {
                 "Removes what killed commands and tests have left, and this project's clusters that have expired, whose launch"
                         + " was interrupted, or whose test run has ended. A stopped cluster stays, and so do those of other projects.",
-                "On DigitalOcean it removes runs that have expired, or that are old enough for --older-than,"
-                        + " and those that a killed command has left in this folder. It never touches"
-                        + " resources that are not Nonet's."
+                "On DigitalOcean it removes the runs that have expired, whoever launched them, and those that a killed command"
+                        + " has left in this folder. Even with --all or --older-than, it only names other folders' runs that have"
+                        + " not expired. It never touches resources that are not Nonet's."
             },
             footer = {
                 "  ./nonet sweep --dry-run",
@@ -137,7 +137,7 @@ public final class RemovalCommands {
         @Option(
                 names = "--all",
                 description =
-                        "Remove this project's clusters even if they are in use or stopped; with --name, also that of another project.")
+                        "Remove this project's clusters even if they are in use or stopped; with --name, also another project's in Docker.")
         private boolean all;
 
         @Option(
@@ -152,7 +152,8 @@ public final class RemovalCommands {
         @Option(
                 names = "--older-than",
                 paramLabel = "TIME",
-                description = "On DigitalOcean: remove runs that were launched at least this long ago, expired or not.")
+                description =
+                        "On DigitalOcean: remove this folder's runs that were launched at least this long ago, expired or not.")
         private @Nullable Duration olderThan;
 
         @Override
@@ -169,7 +170,6 @@ public final class RemovalCommands {
                 new CloudRemoval(context).sweep(age, Optional.ofNullable(name), dryRun);
                 return ExitCode.OK;
             }
-            context.warnOfAbandonedDroplets();
             if (images && all) {
                 throw wrong("--images, --all: expected one of them; --images removes no cluster");
             }

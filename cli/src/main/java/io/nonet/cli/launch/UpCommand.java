@@ -42,8 +42,8 @@ import picocli.CommandLine.Option;
                     + " and three Nomad clients, or the nodes of a layout or a topology file. Without --config that is nonet.yaml in this folder, if there is one.",
             "Ctrl-C removes everything created so far.",
             "On DigitalOcean it shows the price and asks before it creates anything that costs money."
-                    + " Droplets cost money until nonet down, or nonet sweep --on digitalocean after they have"
-                    + " expired; they do not end by themselves. There --binaries takes download (the default: each droplet downloads the official releases and checks their checksums) or upload (the programs of this computer's machine image)."
+                    + " Droplets cost money until nonet down or their --ttl, when a background process on this computer removes them."
+                    + " If it is off then, the next command with the token does. There --binaries takes download (the default: each droplet downloads the official releases and checks their checksums) or upload (the programs of this computer's machine image)."
         },
         footer = {
             "  ./nonet up",

@@ -92,7 +92,9 @@ class CloudCommandsTest {
         assertThat(run("up", "--on", "digitalocean", "--region", "sgp1", "--dry-run"))
                 .isEqualTo(ExitCode.OK);
         assertThat(terminal.printed())
-                .contains("9 droplets in sgp1 (6 × s-1vcpu-1gb, 3 × s-1vcpu-2gb): $0.10716 an hour, $0.43 for 4 h");
+                .contains(
+                        "9 droplets in sgp1 (6 × s-1vcpu-1gb, 3 × s-1vcpu-2gb): $0.10716 an hour, $0.43 for 4 h",
+                        "$77.16 a month");
         assertThat(fake.everything()).isEqualTo(foreign);
         assertThat(folder).isEmptyDirectory();
     }
@@ -206,6 +208,7 @@ class CloudCommandsTest {
     @Test
     void refusesAnExpiredCluster() {
         reserve(START);
+        environment.remove("DIGITALOCEAN_TOKEN");
         assertThat(run("status")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(terminal.said())
                 .contains("Cluster nonet ", "nonet-20300102-030405-1f0c", "0 min ago")
@@ -242,18 +245,20 @@ class CloudCommandsTest {
     }
 
     /** Creates the droplets of a cluster that is launched from this folder. */
-    private void reserve(Instant expires) {
+    private RunId reserve(Instant expires) {
         DigitalOcean account = account();
+        LaunchPlan plan = plan("nonet", "1f0c");
         try (DropletProvisioner launching = DropletProvisioner.launching(
                 account,
                 folder,
-                account.check(plan("nonet", "1f0c")),
+                account.check(plan),
                 OperatorAddress.parse("203.0.113.7"),
                 new MachineSetUp((machine, topology) -> {}))) {
             launching.reserve(
                     Topology.nineNodes(),
                     new Lease("run", Owner.current(), true, expires, folder.resolve(".nonet/nonet")));
         }
+        return plan.run();
     }
 
     @Test
@@ -302,11 +307,55 @@ class CloudCommandsTest {
     }
 
     @Test
-    void removesARunByTheClustersName() {
-        RunId run = launch("nonet", "1f0c");
+    void twoProjectsHaveADefaultClusterAndDownRemovesOnlyThisOnes() {
+        fake.limitDroplets(30);
+        RunId colleagues = launch("nonet", "0001");
+        Set<String> others = fake.everything();
+        RunId own = reserve(START.plus(Duration.ofHours(4)));
+
         removal().down("nonet");
-        assertThat(terminal.printed()).contains("Removed run " + run + " (13 resources); nothing is left.");
+        assertThat(terminal.printed()).contains("Removed run " + own);
+        removal().down("nonet");
+
+        assertThat(terminal.printed()).contains("--run " + colleagues);
+        assertThat(fake.everything()).containsAll(others).noneMatch(resource -> resource.contains(own.toString()));
+        removal().down(colleagues);
+        assertThat(account().runs()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "2, true", "0, false"})
+    void sweepRemovesAnotherProjectsRunOnlyOnceItHasExpired(int hours, boolean isAgeGiven) {
+        Optional<Duration> age = isAgeGiven ? Optional.of(Duration.ofHours(hours)) : Optional.empty();
+        launch("nonet", "0001");
+        Set<String> others = fake.everything();
+
+        time.pause(Duration.ofHours(3));
+        removal().sweep(age, Optional.empty(), false);
+        assertThat(fake.everything()).isEqualTo(others);
+
+        time.pause(Duration.ofHours(1));
+        removal().sweep(age, Optional.empty(), false);
         assertThat(fake.everything()).isEqualTo(foreign);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "versions --help, false",
+        "completion, false",
+        "up --on digitalocean --region sgp1 --dry-run, true",
+        "sweep --dry-run, true"
+    })
+    void helpAndDryRunsRemoveNoExpiredRun(String command, boolean isNamed) {
+        fake.limitDroplets(30);
+        RunId run = reserve(START);
+
+        run(command.split(" "));
+
+        assertThat(terminal.said().contains(run.toString())).as(terminal.said()).isEqualTo(isNamed);
+        assertThat(fake.served())
+                .noneMatch(
+                        call -> call.method().equals("DELETE") || call.target().contains("per_page=1&"));
     }
 
     @Test
@@ -332,19 +381,8 @@ class CloudCommandsTest {
     }
 
     @Test
-    void refusesToChooseAmongSeveralRuns() {
-        fake.limitDroplets(30);
-        RunId one = launch("nonet", "0001");
-        RunId other = new RunId("nonet", one.started(), "0002");
-        fake.addTag("nonet:run-" + other);
-        assertThatThrownBy(() -> removal().down("nonet"))
-                .isInstanceOf(EnvironmentUnusableException.class)
-                .hasMessageContaining(one + ", " + other);
-    }
-
-    @Test
     void sweepsOnlyOldRuns() {
-        RunId run = launch("nonet", "1f0c");
+        RunId run = reserve(START.plus(Duration.ofHours(4)));
         time.pause(Duration.ofHours(3));
         removal().sweep(Optional.of(Duration.ofHours(4)), Optional.empty(), false);
         assertThat(terminal.said()).contains("nothing to sweep");

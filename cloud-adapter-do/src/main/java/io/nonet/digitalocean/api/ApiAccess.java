@@ -5,9 +5,10 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.Set;
+import okio.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/** The API's address, and the token that authorizes calls. Only {@link #authorization} contains the token, never a message. */
+/** The API's address, and the token that authorizes calls. No message contains the token. */
 public final class ApiAccess {
     /** The environment variable with the token. */
     public static final String TOKEN = "DIGITALOCEAN_TOKEN";
@@ -88,6 +89,16 @@ public final class ApiAccess {
 
     public URI base() {
         return base;
+    }
+
+    /** The variables from which {@link #from} reads this, for another process. They contain the token. */
+    public Map<String, String> variables() {
+        return Map.of(TOKEN, token, URL, base.toString());
+    }
+
+    /** Eight hexadecimal digits that tell this token and address from others, and reveal nothing of the token. */
+    public String fingerprint() {
+        return ByteString.encodeUtf8(base + " " + token).sha256().hex().substring(0, 8);
     }
 
     String authorization() {

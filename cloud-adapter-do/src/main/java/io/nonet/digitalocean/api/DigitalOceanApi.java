@@ -101,6 +101,13 @@ public final class DigitalOceanApi {
         return allPagesOrEmpty("/v2/droplets?tag_name=" + encoded(tag), "droplets", Droplet.class);
     }
 
+    /** Whether a droplet has this tag. */
+    public boolean hasDropletsOnce(String tag) {
+        Call call = Call.get("/v2/droplets?per_page=1&tag_name=" + encoded(tag));
+        return orIfNotFound(false, () -> !readAll(call, once(call), "droplets", Droplet.class)
+                .isEmpty());
+    }
+
     /** Creates droplets. They are {@code new}, and have no addresses yet. */
     public List<Droplet> createDroplets(DropletOrder order) {
         Call call = Call.post("/v2/droplets", order.json());

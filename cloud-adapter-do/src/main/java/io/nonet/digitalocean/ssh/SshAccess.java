@@ -37,8 +37,11 @@ import org.apache.sshd.core.CoreModuleProperties;
  * closed, or the process ends.
  */
 public final class SshAccess implements AutoCloseable {
-    /** The suffixes of temporary files beside the file with the host keys. */
-    public static final List<String> HOST_KEYS_SUFFIXES = List.of(HostKeys.PART, HostKeys.LOCK);
+    /** The suffix of a new version of the file with the host keys. As a constant, it can be used without the SSH library. */
+    public static final String HOST_KEYS_PART = HostKeys.PART;
+
+    /** The same for that file's lock. */
+    public static final String HOST_KEYS_LOCK = HostKeys.LOCK;
 
     static final String USER = "root";
 
