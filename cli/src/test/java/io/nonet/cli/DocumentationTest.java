@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import static io.nonet.cli.Manual.ROOT;
+import static io.nonet.cli.Manual.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
@@ -16,21 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
-/** Commands, options, scenarios and pages that README and docs name must exist. */
+/** Scenarios, types and pages that README and docs name must exist. */
 class DocumentationTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
-    /** A command line such as {@code nonet slow host consul-0 --latency 300ms}, up to a pipe, redirection or the like. */
-    private static final Pattern COMMAND_LINE =
-            Pattern.compile("(?<![\\w/.-])(?:\\./|bin/)?nonet (?! )([^`|;&)#\\n]+)");
-
-    private static final Pattern OPTION = Pattern.compile("(?<!\\S)(--[a-z][a-z-]*)");
-    /** Words that only the script {@code nonet} accepts. */
-    private static final List<String> SCRIPT_WORDS = List.of("verify", "--no-install");
-
-    private final CommandLine nonet = ReleasedCommandsTest.withoutEngine().parserOfAll();
 
     @Test
     void linksLeadToExistingPagesAndHeadings() throws IOException {
@@ -53,21 +44,6 @@ class DocumentationTest {
                 .containsAll(pages().stream()
                         .filter(page -> page.startsWith(ROOT.resolve("docs")) && !page.equals(index))
                         .toList());
-    }
-
-    @Test
-    void namedCommandsAndOptionsExist() throws IOException {
-        List<String> unknown = new ArrayList<>();
-        int seen = 0;
-        for (Path page : pages()) {
-            for (Matcher line = COMMAND_LINE.matcher(commandsOf(Files.readString(page))); line.find(); seen++) {
-                problem(line.group(1).strip())
-                        .forEach(problem ->
-                                unknown.add(ROOT.relativize(page) + ": nonet " + line.group(1) + ": " + problem));
-            }
-        }
-        assertThat(unknown).isEmpty();
-        assertThat(seen).isGreaterThan(100);
     }
 
     /** The example project runs them. */
@@ -125,33 +101,8 @@ class DocumentationTest {
         assertThat(named).hasSizeGreaterThan(30);
     }
 
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
-                Stream<Path> top = Files.list(ROOT)) {
-            return Stream.concat(docs, top)
-                    .filter(file -> file.toString().endsWith(".md"))
-                    .sorted()
-                    .toList();
-        }
-    }
-
     private static String withoutCode(String markdown) {
         return markdown.replaceAll("(?ms)^```.*?^```", "").replaceAll("`[^`\\n]*`", "");
-    }
-
-    /** The code of a page: blocks of shell, of YAML or without a language, and text between backquotes. */
-    private static String commandsOf(String markdown) {
-        StringBuilder commands = new StringBuilder();
-        Matcher code =
-                Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```|`([^`\\n]+)`").matcher(markdown);
-        while (code.find()) {
-            if (code.group(1) == null) {
-                commands.append(code.group(3)).append('\n');
-            } else if (code.group(1).matches("sh|yaml|")) {
-                commands.append(code.group(2));
-            }
-        }
-        return commands.toString().replaceAll(" #.*", "");
     }
 
     private static boolean leadsSomewhere(Path page, String link) throws IOException {
@@ -168,29 +119,6 @@ class DocumentationTest {
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^\\p{L}\\p{N} _-]", "")
                         .replace(' ', '-'))
-                .toList();
-    }
-
-    private List<String> problem(String arguments) {
-        CommandLine command = nonet;
-        for (String word : arguments.split("\\s+")) {
-            if (SCRIPT_WORDS.contains(word)) {
-                return List.of();
-            }
-            CommandLine next = command.getSubcommands().get(word);
-            if (next == null) {
-                break;
-            }
-            command = next;
-        }
-        if (command == nonet && !arguments.startsWith("-") && !arguments.startsWith("COMMAND")) {
-            return List.of("no such command");
-        }
-        CommandLine found = command;
-        return OPTION.matcher(arguments.split(" -- ")[0])
-                .results()
-                .map(option -> option.group(1))
-                .filter(option -> found.getCommandSpec().findOption(option) == null)
                 .toList();
     }
 

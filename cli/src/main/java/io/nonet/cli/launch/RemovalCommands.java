@@ -123,8 +123,8 @@ public final class RemovalCommands {
             footer = {
                 "  ./nonet sweep --dry-run",
                 "  ./nonet sweep",
-                "  ./nonet sweep --all    every cluster of this project, even if it is in use or stopped",
-                "  ./nonet sweep --images the unpacked images of jobs, and no cluster",
+                "  ./nonet sweep --all     every cluster of this project, even if it is in use or stopped",
+                "  ./nonet sweep --images  the unpacked images of jobs, and no cluster",
                 "  ./nonet sweep --on digitalocean --older-than 4h --dry-run"
             })
     public static final class Sweep extends CliCommand {
