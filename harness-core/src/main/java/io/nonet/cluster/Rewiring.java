@@ -13,6 +13,7 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.config.MachineFiles;
+import io.nonet.topology.internal.Links;
 import io.nonet.topology.internal.TokenNames;
 import io.nonet.topology.pki.Authority;
 import io.nonet.topology.pki.ClusterSecrets;
@@ -113,8 +114,8 @@ final class Rewiring {
 
     /** A Toxiproxy that is down or frozen is no failure: it reads the file when it starts. */
     private static String toxiproxy(String options, String path) {
-        return "{ curl -s -m 10 -o /dev/null %s http://127.0.0.1:%d/%s || true; }"
-                .formatted(options, Port.TOXIPROXY_CONTROL.number(), path);
+        return "{ %s curl -s -m 10 -o /dev/null %s http://127.0.0.1:%d/%s || true; }"
+                .formatted(Links.AS_CONTROLLER, options, Port.TOXIPROXY_CONTROL.number(), path);
     }
 
     /** All files of a node after {@link #apply}, with a new certificate, and without the user's own configuration. */

@@ -55,9 +55,7 @@ record HostPorts(Map<String, Integer> byTarget) {
 
     /** The ports of a node that the host reaches, through loopback only. */
     static List<Integer> published(Topology topology, NodeSpec node) {
-        return Stream.concat(Components.apis(topology, node).stream(), Stream.of(Port.TOXIPROXY_CONTROL))
-                .map(Port::number)
-                .toList();
+        return Components.apis(topology, node).stream().map(Port::number).toList();
     }
 
     /** Empty if the engine chooses it. */

@@ -25,7 +25,7 @@ class HostPortsTest {
         HostPorts before = reserve(HostPorts.NONE, NINE, Set::of);
         HostPorts after = reserve(before, Topology.builder().nomadClients(5).build(), () -> numbers(before));
 
-        assertThat(after.byTarget()).containsAllEntriesOf(before.byTarget()).hasSize(24 + 6);
+        assertThat(after.byTarget()).containsAllEntriesOf(before.byTarget()).hasSize(15 + 4);
         assertThat(after.byTarget().values()).doesNotHaveDuplicates();
     }
 
@@ -36,7 +36,7 @@ class HostPortsTest {
             both.addAll(numbers(unsaved));
             both.addAll(numbers(reserve(HostPorts.NONE, NINE, Set::of)));
         });
-        assertThat(both).hasSize(48).doesNotHaveDuplicates();
+        assertThat(both).hasSize(30).doesNotHaveDuplicates();
     }
 
     @Test
@@ -45,7 +45,7 @@ class HostPortsTest {
         AtomicBoolean areSaved = new AtomicBoolean();
 
         assertThat(numbers(reserve(HostPorts.NONE, NINE, () -> areSaved.getAndSet(true) ? others : Set.of())))
-                .hasSize(24)
+                .hasSize(15)
                 .doesNotContainAnyElementsOf(others);
     }
 

@@ -32,11 +32,13 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
+import io.nonet.docker.SideContainer;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.TimedObservation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
+import io.nonet.topology.internal.Links;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -211,6 +213,28 @@ class FaultsIT {
         long start = System.nanoTime();
         consul.status().leader();
         return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    @Test
+    void onlyNonetsOwnCommandsControlToxiproxy() {
+        Machine client = cluster.machine("nomad-client-0");
+        String own = "curl -fs -m 2 http://127.0.0.1:8474/proxies";
+        String byAddress = own.replace("127.0.0.1", client.address());
+
+        assertThat(client.exec(COMMAND, List.of("sh", "-c", Links.AS_CONTROLLER + " " + own))
+                        .succeeded())
+                .isTrue();
+        for (String task : List.of(own, byAddress, "chpst -u nobody " + own, "chpst -u toxiproxy " + own)) {
+            assertThat(client.exec(COMMAND, List.of("sh", "-c", task)).succeeded())
+                    .as(task)
+                    .isFalse();
+        }
+        // The packet filter takes a container beside the cluster for the host.
+        try (SideContainer beside = SideContainer.start(
+                cluster, "stranger", List.of(), List.of("sh", "-c", byAddress + "; echo code $?; exec sleep 60"))) {
+            Awaitility.await().atMost(COMMAND).until(() -> beside.log().contains("code"));
+            assertThat(beside.log()).isEqualToIgnoringWhitespace("code 28");
+        }
     }
 
     @Test

@@ -16,7 +16,7 @@ public enum Port {
     NOMAD_RPC(4647),
     /** Nomad servers: gossip, over TCP and UDP. */
     NOMAD_SERF(4648),
-    /** Every node: Toxiproxy's control API; it has no authentication, so the packet filter blocks other nodes. */
+    /** Every node: Toxiproxy's control API; it has no authentication, so only Nonet's commands on the node reach it. */
     TOXIPROXY_CONTROL(8474),
     /** Vault, if the cluster has it: HTTP API over TLS. */
     VAULT_HTTPS(8200);

@@ -17,7 +17,6 @@ import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,7 +41,7 @@ import org.awaitility.core.ConditionTimeoutException;
 public final class LinkControl {
     private static final Duration TOXIPROXY_START = Duration.ofSeconds(15);
     /** Commands take some milliseconds, but up to this on machines under full load. */
-    private static final Duration COMMAND = Duration.ofSeconds(15);
+    static final Duration COMMAND = Duration.ofSeconds(15);
 
     private final Cluster cluster;
 
@@ -122,17 +121,8 @@ public final class LinkControl {
         List<Runnable> changes = new ArrayList<>();
         desired(after).forEach((node, state) -> {
             NodeState was = requireNonNull(old.get(node));
-            if (!state.proxies().equals(was.proxies())) {
-                changes.add(setProxies(node, state));
-            }
-            if (!state.outgoing().equals(was.outgoing()) || !state.incoming().equals(was.incoming())) {
-                changes.add(setRules(node, state));
-            }
-            if (!state.delays().equals(was.delays())) {
-                changes.add(setDelays(node, state));
-            }
             if (!state.equals(was)) {
-                changes.add(save(node, state));
+                changes.add(apply(node, Optional.of(was), state));
             }
         });
         Parallel.run(changes);
@@ -149,7 +139,7 @@ public final class LinkControl {
         // A command first: its duration shows the machine's speed, which sets the time limit for its Toxiproxy.
         save(node, state).run();
         awaitToxiproxy(cluster.machine(node), "after the start of its machine");
-        Parallel.run(List.of(setProxies(node, state), setRules(node, state), setDelays(node, state)));
+        apply(node, Optional.empty(), state).run();
     }
 
     /**
@@ -159,9 +149,7 @@ public final class LinkControl {
      */
     public void force(Map<String, LinkFault> faults) {
         List<Runnable> changes = new ArrayList<>();
-        desired(faults)
-                .forEach((node, state) -> changes.addAll(List.of(
-                        setProxies(node, state), setRules(node, state), setDelays(node, state), save(node, state))));
+        desired(faults).forEach((node, state) -> changes.add(apply(node, Optional.empty(), state)));
         Parallel.run(changes);
     }
 
@@ -181,8 +169,8 @@ public final class LinkControl {
     }
 
     /**
-     * Whether a Toxiproxy that enforces a fault no longer does, as after a reset by hand. Unlike {@link #adrift} it runs no command, so it takes
-     * only milliseconds if they answer. Skips those that do not.
+     * Whether a Toxiproxy that enforces a fault no longer does, as after a reset by hand. Unlike {@link #adrift} it asks only those. Skips
+     * one that does not answer.
      *
      * @param with all faults, by id
      * @param without the same, without the fault in question
@@ -211,35 +199,57 @@ public final class LinkControl {
             if (!new Toxiproxy(machine).isConverged(state.proxies())) {
                 return false;
             }
-            ExecResult table = machine.exec(COMMAND, List.of("nft", "list", "table", "inet", "nonet_faults"));
-            ExecResult queues = machine.exec(COMMAND, List.of("tc", "qdisc", "show"));
-            long delays = queues.stdout()
+            ExecResult kernel = machine.exec(
+                    COMMAND, List.of("sh", "-c", "tc qdisc show; nft list table inet nonet_faults >/dev/null"));
+            long delays = kernel.stdout()
                     .lines()
                     .filter(line -> line.startsWith("qdisc netem "))
                     .count();
-            return table.succeeded() == state.hasRules()
+            return kernel.succeeded() == state.hasRules()
                     && delays == state.delays().size();
         } catch (LinkException | MachineException e) {
             return !machine.isUp();
         }
     }
 
+    /**
+     * Gives a node its state with a single command, since commands take most of a fault's time. If that fails, or Toxiproxy was not as
+     * assumed, it goes step by step.
+     *
+     * @param was empty if it is unknown
+     */
+    private Runnable apply(NodeSpec node, Optional<NodeState> was, NodeState state) {
+        return ifUp(node, machine -> {
+            List<List<String>> commands = new ArrayList<>();
+            if (was.isEmpty() || !table(was.get()).equals(table(state))) {
+                commands.add(List.of("nft", table(state)));
+            }
+            if (was.isEmpty() || !was.get().delays().equals(state.delays())) {
+                commands.add(delayCommand(machine, state));
+            }
+            commands.add(SavedFaults.command(machine, state));
+            List<Proxy> assumed = was.orElse(state).proxies();
+            if (new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands)) {
+                return;
+            }
+            List<Runnable> steps = new ArrayList<>(List.of(save(node, state)));
+            if (machine.isUp()) {
+                steps.addAll(List.of(setProxies(node, state), setRules(node, state), setDelays(node, state)));
+            }
+            Parallel.run(steps);
+        });
+    }
+
     /** If Toxiproxy fails or hangs, restarts it, and tries once more. */
     private Runnable setProxies(NodeSpec node, NodeState state) {
         return ifUp(node, machine -> {
             Toxiproxy toxiproxy = new Toxiproxy(machine);
-            URI address = machine.toxiproxy();
             try {
                 toxiproxy.converge(state.proxies());
             } catch (LinkException failure) {
-                if (machine.isUp() && !machine.toxiproxy().equals(address)) {
-                    // Another process has restarted the machine, which changes its published ports.
-                    awaitToxiproxy(machine, "at its new address");
-                } else {
-                    machine.services().kill(Service.LINK);
-                    machine.services().start(Service.LINK);
-                    awaitToxiproxy(machine, "again after " + failure.getMessage());
-                }
+                machine.services().kill(Service.LINK);
+                machine.services().start(Service.LINK);
+                awaitToxiproxy(machine, "again after " + failure.getMessage());
                 toxiproxy.converge(state.proxies());
             }
         });

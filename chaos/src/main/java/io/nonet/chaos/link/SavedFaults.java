@@ -37,7 +37,7 @@ final class SavedFaults {
                 ip daddr != 127.0.0.2 tcp dport { %s } reject with tcp reset; }; }' || exit 1
             api=http://127.0.0.2:%s
             (
-                until curl %s; do
+                until %s curl %s; do
                     kill -0 $$ || exit
                     sleep 0.05
                 done
@@ -49,20 +49,24 @@ final class SavedFaults {
 
     /** @throws MachineException if the machine does not take them, like a droplet that is off */
     static void save(Machine machine, NodeState state) {
-        String script = script(machine, state);
+        try {
+            LinkControl.run(machine, command(machine, state), "saves the faults of its links");
+        } catch (LinkException | MachineException e) {
+            // This is slower, but also reaches a container that is off.
+            machine.write(List.of(new MachineFile(Links.FAULTS, script(machine, state), NodeFiles.PUBLIC)));
+        }
+    }
+
+    /** Saves them on a machine that is up. */
+    static List<String> command(Machine machine, NodeState state) {
         // Line by line, since Linux limits the length of one argument.
         List<String> command = new ArrayList<>(List.of(
                 "sh",
                 "-c",
                 "printf '%s\\n' \"$@\" >$0.new && sync $0.new && mv $0.new $0 && sync ${0%/*}",
                 Links.FAULTS));
-        command.addAll(script.lines().toList());
-        try {
-            LinkControl.run(machine, command, "saves the faults of its links");
-        } catch (LinkException | MachineException e) {
-            // This is slower, but also reaches a container that is off.
-            machine.write(List.of(new MachineFile(Links.FAULTS, script, NodeFiles.PUBLIC)));
-        }
+        command.addAll(script(machine, state).lines().toList());
+        return command;
     }
 
     private static String script(Machine machine, NodeState state) {
@@ -89,7 +93,7 @@ final class SavedFaults {
                 calls.add(post(Toxiproxy.path(proxy), Map.of("enabled", false)));
             }
         }
-        return TOXICS.formatted(ports, CONTROL, calls);
+        return TOXICS.formatted(ports, CONTROL, Links.AS_CONTROLLER, calls);
     }
 
     /** An error in the answer is no failure: the toxic is there from an earlier attempt, or the link's other node was removed. */

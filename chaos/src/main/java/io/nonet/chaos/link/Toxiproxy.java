@@ -1,78 +1,87 @@
 package io.nonet.chaos.link;
 
-import static java.util.Objects.requireNonNull;
-
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Patience;
-import java.io.IOException;
+import io.nonet.cluster.internal.ShellWord;
+import io.nonet.topology.Port;
+import io.nonet.topology.internal.Links;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import nonet.internal.okhttp3.ConnectionPool;
-import nonet.internal.okhttp3.MediaType;
-import nonet.internal.okhttp3.OkHttpClient;
-import nonet.internal.okhttp3.Request;
-import nonet.internal.okhttp3.RequestBody;
-import nonet.internal.okhttp3.Response;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Client for the control API of one node's Toxiproxy. Changes its proxies to a desired state.
  *
- * <p>Toxiproxy's own Java client has no time limit for calls, but the server can hang when a toxic is removed (Toxiproxy's issues 500 and
- * 558).
+ * <p>That API has no authentication, so only commands on the node reach it. A command takes far longer than a call, so each makes all
+ * calls of a change, and ends with the list of the proxies, which shows whether they have worked.
  */
 record Toxiproxy(Machine machine) {
-    /**
-     * Toxiproxy answers in milliseconds, or hangs. The limit applies to connecting and to reading, not to the whole call: the first call of
-     * a process takes longer, because it sets up the client.
-     */
+    /** Toxiproxy answers in milliseconds, or hangs, as when a toxic is removed (its issues 500 and 558). */
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
-    private static final OkHttpClient HTTP = new OkHttpClient.Builder()
-            // Keeps a connection to each node, up to 60, because opening one takes longer than a call.
-            .connectionPool(new ConnectionPool(60, 1, TimeUnit.MINUTES))
-            .build();
-    private static final MediaType JSON = requireNonNull(MediaType.parse("application/json"));
+    private static final String API = "http://127.0.0.1:" + Port.TOXIPROXY_CONTROL.number();
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
     private static final TypeReference<Map<String, Proxy>> PROXIES = new TypeReference<>() {};
-    private static final int NOT_FOUND = 404;
 
-    /** The current proxies, by name. */
+    /** The exit code of curl. */
+    private static final int TIMED_OUT = 28;
+
+    private record Call(
+            String method, String path, @Nullable Object body) {}
+
+    /**
+     * The current proxies, by name.
+     *
+     * @throws LinkException if Toxiproxy does not answer
+     */
     Map<String, Proxy> proxies() {
-        String answer = Patience.call(limit(), limit -> call("GET", "/proxies", null, limit), () -> !machine.isUp());
+        return Patience.call(limit(), limit -> after(List.of(), List.of(), limit), () -> !machine.isUp());
+    }
+
+    /**
+     * Makes a change with a single command, if the proxies are as assumed.
+     *
+     * @param others commands that run meanwhile, one after the other
+     * @return whether the proxies are as desired now, and the other commands have succeeded
+     */
+    boolean changeAtOnce(List<Proxy> assumed, List<Proxy> desired, List<List<String>> others) {
+        Map<String, Proxy> byName = assumed.stream().collect(Collectors.toMap(Proxy::name, proxy -> proxy));
         try {
-            return MAPPER.readValue(answer, PROXIES);
-        } catch (JsonProcessingException e) {
-            throw failed("the answer to GET /proxies is not a list of proxies in JSON", e);
+            return after(calls(byName, desired, false), others, limit())
+                    .values()
+                    .containsAll(desired);
+        } catch (LinkException e) {
+            return false;
         }
     }
 
     /**
-     * Changes the proxies that differ from the desired ones.
+     * Changes the proxies that differ from the desired ones, whatever they are now.
      *
-     * @throws LinkException if a call fails
+     * @throws LinkException if that fails
      */
     void converge(List<Proxy> desired) {
-        Map<String, Proxy> found = proxies();
-        // A reset would also heal the proxies of tasks.
-        boolean canReset = found.keySet().stream().noneMatch(name -> name.startsWith(TaskTraffic.PROXIES))
-                && desired.stream()
-                        .allMatch(proxy -> proxy.enabled()
-                                && proxy.toxics().isEmpty()
-                                && proxy.hasRouteOf(found.get(proxy.name())));
-        if (canReset) {
-            // Enables all proxies, and removes all toxics.
-            call("POST", "/reset", Map.of());
-        } else {
-            desired.forEach(proxy -> converge(proxy, Optional.ofNullable(found.get(proxy.name()))));
+        if (changeAtOnce(List.copyOf(proxies().values()), desired, List.of())) {
+            return;
+        }
+        // A toxic that cannot be removed ends with its proxy.
+        Map<String, Proxy> found = after(calls(proxies(), desired, true), List.of(), limit());
+        for (Proxy proxy : desired) {
+            if (!proxy.equals(found.get(proxy.name()))) {
+                throw failed("expected " + proxy + ", found " + found.get(proxy.name()), null);
+            }
         }
     }
 
@@ -85,37 +94,34 @@ record Toxiproxy(Machine machine) {
         return proxies().values().containsAll(desired);
     }
 
-    private void converge(Proxy desired, Optional<Proxy> found) {
-        Proxy base = found.filter(desired::hasRouteOf)
-                .filter(known -> removeToxics(known, desired))
-                .orElseGet(() -> {
-                    found.ifPresent(known -> call("DELETE", path(known), null));
-                    Proxy bare = new Proxy(
-                            desired.name(), desired.listen(), desired.upstream(), desired.enabled(), Set.of());
-                    call("POST", "/proxies", bare);
-                    return bare;
-                });
-        for (Toxic toxic : desired.toxics()) {
-            if (!base.toxics().contains(toxic)) {
-                call("POST", path(desired) + "/toxics", toxic);
+    /** @param replaces whether a proxy with an unwanted toxic is made anew, which closes its connections */
+    private static List<Call> calls(Map<String, Proxy> found, List<Proxy> desired, boolean replaces) {
+        List<Call> calls = new ArrayList<>();
+        for (Proxy proxy : desired) {
+            Proxy base = found.get(proxy.name());
+            if (base == null
+                    || !proxy.hasRouteOf(base)
+                    || (replaces && !proxy.toxics().containsAll(base.toxics()))) {
+                base = new Proxy(proxy.name(), proxy.listen(), proxy.upstream(), proxy.enabled(), Set.of());
+                calls.add(new Call("DELETE", path(proxy), null));
+                calls.add(new Call("POST", "/proxies", base));
+            }
+            for (Toxic toxic : base.toxics()) {
+                if (!proxy.toxics().contains(toxic)) {
+                    calls.add(new Call("DELETE", path(proxy) + "/toxics/" + toxic.name(), null));
+                }
+            }
+            for (Toxic toxic : proxy.toxics()) {
+                if (!base.toxics().contains(toxic)) {
+                    calls.add(new Call("POST", path(proxy) + "/toxics", toxic));
+                }
+            }
+            if (base.enabled() != proxy.enabled()) {
+                // Disabling a proxy also closes its connections.
+                calls.add(new Call("POST", path(proxy), Map.of("enabled", proxy.enabled())));
             }
         }
-        if (base.enabled() != desired.enabled()) {
-            // Disabling a proxy also closes its connections.
-            call("POST", path(desired), Map.of("enabled", desired.enabled()));
-        }
-    }
-
-    /** Removes toxics that are not desired. Returns false if this failed: then the whole proxy must be replaced. */
-    private boolean removeToxics(Proxy found, Proxy desired) {
-        try {
-            found.toxics().stream()
-                    .filter(toxic -> !desired.toxics().contains(toxic))
-                    .forEach(toxic -> call("DELETE", path(found) + "/toxics/" + toxic.name(), null));
-            return true;
-        } catch (LinkException e) {
-            return false;
-        }
+        return calls;
     }
 
     static String json(Object body) {
@@ -127,33 +133,38 @@ record Toxiproxy(Machine machine) {
         return "/proxies/" + proxy.name().replace(">", "%3E");
     }
 
-    private String call(String method, String path, @Nullable Object body) {
-        return call(method, path, body, limit());
-    }
-
     private Duration limit() {
         return machine.hostSpeed().stretch(ANSWER);
     }
 
-    private String call(String method, String path, @Nullable Object body, Duration limit) {
+    /** The proxies after these calls, each of which has the limit. */
+    private Map<String, Proxy> after(List<Call> calls, List<List<String>> others, Duration limit) {
+        // Word by word, since Linux limits the length of one argument.
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "eval \"$*\"", "sh", "{"));
+        for (List<String> other : others) {
+            other.forEach(word -> command.add(ShellWord.of(word)));
+            command.add("&&");
+        }
+        command.add(":; } >&2 & " + Links.AS_CONTROLLER + " curl --fail-early");
+        String options = "-sS --noproxy '*' -m " + (limit.toMillis() / 1000.0) + " ";
+        for (Call call : calls) {
+            command.add(options + "-o /dev/null -X " + call.method()
+                    + (call.body() == null ? "" : " -d " + ShellWord.of(json(call.body()))) + " "
+                    + ShellWord.of(API + call.path()) + " --next");
+        }
+        command.add(options + API + "/proxies; code=$?; wait $! && exit $code");
         try {
-            RequestBody content = body == null ? null : RequestBody.create(MAPPER.writeValueAsBytes(body), JSON);
-            Request request = new Request.Builder()
-                    .url(machine.toxiproxy().resolve(path).toString())
-                    .method(method, content)
-                    .build();
-            OkHttpClient http =
-                    HTTP.newBuilder().connectTimeout(limit).readTimeout(limit).build();
-            try (Response response = http.newCall(request).execute()) {
-                String answer = response.body().string();
-                boolean gone = method.equals("DELETE") && response.code() == NOT_FOUND;
-                if (!response.isSuccessful() && !gone) {
-                    throw failed(method + " " + path + ": " + response.code() + " " + answer.strip(), null);
-                }
-                return answer;
+            ExecResult result = machine.exec(LinkControl.COMMAND.plus(limit), command);
+            if (!result.succeeded()) {
+                throw failed(
+                        "the command that calls it " + result.ending(),
+                        result.exitCode() == TIMED_OUT ? new TimeoutException() : null);
             }
-        } catch (IOException e) {
-            throw failed(method + " " + path + ": " + e, e);
+            return MAPPER.readValue(result.stdout(), PROXIES);
+        } catch (JsonProcessingException e) {
+            throw failed("the answer to GET /proxies is not a list of proxies in JSON", e);
+        } catch (MachineException e) {
+            throw failed("cannot run the command that calls it", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.chaos.link;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,13 +8,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.nonet.chaos.link.Toxiproxy.Proxy;
 import io.nonet.chaos.link.Toxiproxy.Toxic;
+import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Links;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -77,9 +80,25 @@ class ToxiproxyTest {
             return Topology.nineNodes().node("consul-0");
         }
 
+        /** Runs the command on this host, as the test's user, and aimed at the test's server. */
         @Override
-        public URI toxiproxy() {
-            return URI.create("http://127.0.0.1:" + port);
+        public ExecResult exec(Duration limit, List<String> command) {
+            try {
+                Process process = new ProcessBuilder(command.stream()
+                                .map(word ->
+                                        word.replace(Links.AS_CONTROLLER, "").replace(":8474", ":" + port))
+                                .toList())
+                        .start();
+                String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+                return new ExecResult(process.waitFor(), output, "");
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        @Override
+        public boolean isUp() {
+            return true;
         }
     }
 }

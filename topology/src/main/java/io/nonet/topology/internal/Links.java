@@ -29,6 +29,12 @@ public final class Links implements Component {
     /** Exists once the service has started since the machine did. */
     public static final String STARTED = "/run/nonet-link-started";
 
+    /** The number of the only group whose processes Toxiproxy's control port serves. No user of a node is in it. */
+    private static final int CONTROLLERS = Port.TOXIPROXY_CONTROL.number();
+
+    /** Root puts this before a command that calls Toxiproxy's control port. */
+    public static final String AS_CONTROLLER = "chpst -u :0:" + CONTROLLERS;
+
     /** Replaces the script of the machine image. */
     private static final String RUN = """
             #!/bin/sh
@@ -89,7 +95,7 @@ public final class Links implements Component {
 
     /**
      * The rules of the packet filter, for nft. They redirect the connections to the proxies, and block nodes and tasks from the host's
-     * proxies and from Toxiproxy's control port. Loading them again replaces them.
+     * proxies, and all but {@link #AS_CONTROLLER} from Toxiproxy's control port. Loading them again replaces them.
      */
     private static String packetFilter(NodeFiles files) {
         // Engines differ in the source address of what comes through a published port. Tasks use their bridges, not
@@ -99,8 +105,8 @@ public final class Links implements Component {
         String redirected =
                 forHostLinks(files, listened -> listened.link().port().number() + " : " + listened.listenPort());
         String gossip = Port.CONSUL_SERF.number() + ", " + Port.NOMAD_SERF.number();
-        String guarded = Port.TOXIPROXY_CONTROL.number() + ", "
-                + forHostLinks(files, listened -> Integer.toString(listened.listenPort()));
+        String ofHost = forHostLinks(files, listened -> Integer.toString(listened.listenPort()));
+        String guarded = Port.TOXIPROXY_CONTROL.number() + ", " + ofHost;
         return """
                 table inet nonet
                 delete table inet nonet
@@ -131,13 +137,37 @@ public final class Links implements Component {
                     tcp dport { %s } meta nfproto ipv6 drop
                   }
 
+                  chain guard_control {
+                    type filter hook output priority 0; policy accept;
+                    oifname "lo" tcp dport %d jump only_controllers
+                  }
+
+                  chain only_controllers {
+                    meta skgid %d accept
+                    # Others may connect, which tells the agents' scripts that Toxiproxy runs, but send no data.
+                    tcp flags & syn == syn accept
+                    tcp doff 5 ip length 40 accept
+                    tcp doff 8 ip length 52 accept
+                    reject with tcp reset
+                  }
+
                   chain answer_probes {
                     type filter hook input priority -10; policy accept;
                     # What /usr/local/lib/nonet/probe of another node sends: "nonet-pr…", 16 bytes. No agent sees it.
                     udp dport { %s } udp length 24 @th,64,64 0x6e6f6e65742d7072 reject with icmp type port-unreachable
                   }
                 }
-                """.formatted(redirects(files), fromHost, redirected, guarded, fromHost, guarded, guarded, gossip);
+                """.formatted(
+                        redirects(files),
+                        fromHost,
+                        redirected,
+                        ofHost,
+                        fromHost,
+                        guarded,
+                        guarded,
+                        Port.TOXIPROXY_CONTROL.number(),
+                        CONTROLLERS,
+                        gossip);
     }
 
     /** The elements of the map {@code redirects}: address, port and listen port of each link that the node opens. */

@@ -48,7 +48,7 @@ class LinkConfigTest {
         assertThat(CLIENT.packetFilter())
                 .contains(fromHost + " meta l4proto tcp redirect to : tcp dport map { 8501 : 20016, 4646 : 20017 }")
                 .containsSubsequence(
-                        "tcp dport { 8474, 20016, 20017 } " + fromHost + " accept",
+                        "tcp dport { 20016, 20017 } " + fromHost + " accept",
                         "iifname != \"lo\" tcp dport { 8474, 20016, 20017 } drop")
                 .contains("tcp dport { 8474, 20016, 20017 } meta nfproto ipv6 drop");
     }

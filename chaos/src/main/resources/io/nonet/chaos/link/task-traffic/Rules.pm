@@ -10,7 +10,7 @@ our $LOOPBACK = '127.0.0.1';
 our ($PROBE, $CONTROL) = (59, 63);
 # Marks of connections that are not a local task's. A check is what the node itself sends to its own address.
 my ($EXEMPT, $OTHER_CLIENT, $CHECK, $OUTSIDER) = (1, 2, 3, 4);
-# The agents' ports have links, and Toxiproxy's stays open for the host.
+# The agents' ports have links, and Toxiproxy's stays open for Nonet.
 my $NOT_AGENTS = 'meta l4proto { tcp, udp } ct original proto-dst != { 4646, 4647, 4648, 8200, 8300, 8301, 8474, 8501 }';
 
 sub mark { return 16 + hex substr shift, 0, 7 }

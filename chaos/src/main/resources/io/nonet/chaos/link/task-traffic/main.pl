@@ -62,6 +62,8 @@ sub load {
 sub toxiproxy {
     my ($method, $path, $body) = @_;
     require HTTP::Tiny;
+    # The packet filter lets only this group call it; see Links.
+    local $) = 8474;
     my $answer = HTTP::Tiny->new(timeout => 15)->request($method, "http://127.0.0.1:8474/proxies$path", $body ? { content => encode_json($body) } : {});
     $answer->{success} or die "Toxiproxy: $method $path: $answer->{content}\n";
     return $answer->{content} && decode_json($answer->{content});
