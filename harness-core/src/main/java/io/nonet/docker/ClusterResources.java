@@ -225,12 +225,10 @@ record ClusterResources(
     int removeAll(DockerClient docker) {
         boolean hostCgroups = mayHaveHostCgroups();
         Optional<String> image = hostCgroups ? helperImage(docker) : Optional.empty();
-        boolean hasEmptyStore = StoreVolume.isEmptyIn(docker, containers);
+        List<StoreVolume> emptyStores = StoreVolume.emptyIn(docker, containers);
         Waiting.uninterruptibly(() ->
                 Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId())));
-        if (hasEmptyStore) {
-            StoreVolume.remove(docker);
-        }
+        emptyStores.forEach(store -> store.remove(docker));
         image.ifPresent(id -> removeHostCgroups(docker, id));
         // If this is killed, the mark must still be there for the next launch.
         volumes.stream()

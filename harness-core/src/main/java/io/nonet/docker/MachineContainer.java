@@ -29,6 +29,7 @@ import io.nonet.topology.internal.Components;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -160,7 +161,9 @@ record MachineContainer(
         List<Bind> binds = new ArrayList<>();
         volumes().forEach((volume, path) -> binds.add(Bind.parse(volume + ":" + path)));
         if (hasEngine()) {
-            binds.add(StoreVolume.readOnly());
+            // The cluster's folder is .nonet/NAME in that of its project.
+            Path project = Path.of(labels.getOrDefault(Labels.DIRECTORY, "."), "../..");
+            binds.add(StoreVolume.ofProject(project).readOnly());
         }
         return host.withBinds(binds);
     }

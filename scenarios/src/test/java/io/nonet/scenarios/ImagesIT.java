@@ -23,6 +23,7 @@ import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Images of this host's engine reach a cluster that has no way to a registry. {@code hosts/newcomer} has registries. */
 class ImagesIT {
@@ -114,6 +116,28 @@ class ImagesIT {
     }
 
     @Test
+    void aClientSeesNoImageOfAnotherProject(Cluster cluster, @TempDir Path otherProject)
+            throws IOException, InterruptedException {
+        buildLayers(cluster);
+        List<String> search = List.of("grep", "-rlF", "--include=name", image, "/var/lib/nonet-store");
+        Machine client = cluster.machine("node-0");
+
+        try (HostImages host = HostImages.open()) {
+            ImageStore.reserve(
+                    otherProject,
+                    host,
+                    List.of(host.find(ClusterImages.name(image)).orElseThrow()),
+                    () -> {
+                        assertThat(isInUse()).isTrue();
+                        assertThat(client.exec(LIMIT, search).stdout()).isEmpty();
+                    });
+        }
+
+        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        assertThat(client.exec(LIMIT, search).stdout()).isNotEmpty();
+    }
+
+    @Test
     void aClientThatIsOffKeepsItsImage(Cluster cluster) throws IOException, InterruptedException {
         Machine client = cluster.machine("node-0");
         buildLayers(cluster);
@@ -139,8 +163,10 @@ class ImagesIT {
 
         try (HostImages host = HostImages.open()) {
             ImageStore.reserve(
-                    host, List.of(host.find(ClusterImages.name(image)).orElseThrow()), () -> assertThat(isInUse())
-                            .isTrue());
+                    cluster.directory().path().resolve("../.."),
+                    host,
+                    List.of(host.find(ClusterImages.name(image)).orElseThrow()),
+                    () -> assertThat(isInUse()).isTrue());
         }
 
         assertThat(isInUse()).isFalse();
@@ -159,7 +185,7 @@ class ImagesIT {
         shell(
                 "docker run --rm --network=none --volume \"$1:/var/lib/nonet-store\" --entrypoint rm"
                         + " \"$(docker inspect --format '{{.Image}}' \"$2\")\" \"$3/data/own\"",
-                StoreVolume.NAME,
+                StoreVolume.mountedBy(client).orElseThrow().name(),
                 cluster.name() + "-node-0",
                 topLayer(client));
         run(client, "docker rmi \"$0\" \"$0:copy\"");

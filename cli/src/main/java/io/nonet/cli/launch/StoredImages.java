@@ -19,10 +19,10 @@ final class StoredImages {
         if (images.isEmpty()) {
             return "empty; its limit is " + HostImages.megabytes(limit);
         }
-        return "%s in the volume %s, %s of %s; %s in use. nonet sweep --images removes the rest"
+        return "%s in the volumes %s…, %s of %s; %s in use. nonet sweep --images removes the rest"
                 .formatted(
                         HumanText.count(images.size(), "image"),
-                        StoreVolume.NAME,
+                        StoreVolume.PREFIX,
                         HostImages.megabytes(
                                 images.stream().mapToLong(Stored::bytes).sum()),
                         HostImages.megabytes(limit),
@@ -41,7 +41,8 @@ final class StoredImages {
         } catch (MachineException e) {
             throw new EnvironmentUnusableException(
                     "Cannot empty " + e.getMessage() + ".",
-                    "Remove all clusters, and run docker volume rm " + StoreVolume.NAME + ".",
+                    "Remove all clusters, and run docker volume rm $(docker volume ls --quiet --filter name="
+                            + StoreVolume.PREFIX + ").",
                     e);
         }
     }

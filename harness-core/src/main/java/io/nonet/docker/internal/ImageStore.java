@@ -1,5 +1,9 @@
 package io.nonet.docker.internal;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -7,19 +11,23 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.docker.EngineConnection;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The images that are unpacked on this computer: a volume that outlives the clusters, and that all their clients mount read-only. Any number
- * of processes may use it at once.
+ * The images that are unpacked on this computer. Each project has a {@link StoreVolume} that outlives its clusters, and that only their
+ * clients mount, read-only. One limit holds for all volumes together. Any number of processes may use them at once.
  *
  * <p>An image is in use while a container exists that has claimed it, running or not. {@code image-store.pl} has the layout.
  */
@@ -33,6 +41,9 @@ public final class ImageStore {
 
     private final DockerClient docker;
     private final StoreContainer container;
+    private final StoreVolume volume;
+    /** Where the container has the volume. */
+    private final String root;
 
     /**
      * An image in the store.
@@ -48,9 +59,11 @@ public final class ImageStore {
         DROPPED
     }
 
-    private ImageStore(DockerClient docker, StoreContainer container) {
+    private ImageStore(DockerClient docker, StoreContainer container, StoreVolume volume, String root) {
         this.docker = docker;
         this.container = container;
+        this.volume = volume;
+        this.root = root;
     }
 
     /**
@@ -72,9 +85,9 @@ public final class ImageStore {
     }
 
     /**
-     * Returns once the store has an image. If the disk is full, it drops all unused images, and tries once more.
+     * Returns once the volumes of these machines have an image. If the disk is full, it drops all unused images, and tries once more.
      *
-     * @param machines that will use it, and have {@linkplain StoreVolume#isMountedBy mounted the store}
+     * @param machines that will use it, and have {@linkplain StoreVolume#mountedBy mounted a volume}
      * @param progress is told each advance in words
      * @return the path of the archive that their engines load
      * @throws MachineException if the store fails
@@ -82,31 +95,50 @@ public final class ImageStore {
      */
     public static String provide(
             HostImages host, HostImages.Image image, List<Machine> machines, Consumer<String> progress) {
-        List<String> users =
-                machines.stream().map(machine -> ((InContainer) machine).id()).toList();
-        return provideFor(host, image, users, progress);
+        // A node that was added to a cluster of an earlier release has another volume than the rest.
+        Map<StoreVolume, List<String>> users = machines.stream()
+                .collect(groupingBy(
+                        machine -> StoreVolume.mountedBy(machine)
+                                .orElseThrow(() ->
+                                        new MachineException(machine.node().name(), "has no image store")),
+                        mapping(machine -> ((InContainer) machine).id(), toList())));
+        users.forEach((volume, ids) -> provideFor(volume, host, image, ids, progress));
+        return folderOf(image) + "/image.tar";
     }
 
-    /** Unpacks images for machines that do not exist yet, and keeps them in use until an action has ended. Fails as {@link #provide} does. */
-    public static void reserve(HostImages host, List<HostImages.Image> images, Runnable meanwhile) {
+    /**
+     * Unpacks images for machines that do not exist yet, and keeps them in use until an action has ended. Fails as {@link #provide} does.
+     *
+     * @param project the folder in which their cluster is launched
+     */
+    public static void reserve(Path project, HostImages host, List<HostImages.Image> images, Runnable meanwhile) {
+        StoreVolume volume = StoreVolume.ofProject(project);
         // This container only claims them. One that unpacks an image locks it until it ends.
-        open(holder -> {
-            images.forEach(image -> provideFor(host, image, List.of(holder.container.id()), words -> {}));
+        open(volume, holder -> {
+            images.forEach(image -> provideFor(volume, host, image, List.of(holder.container.id()), words -> {}));
             meanwhile.run();
             return true;
         });
     }
 
-    private static String provideFor(
-            HostImages host, HostImages.Image image, List<String> users, Consumer<String> progress) {
+    private static void provideFor(
+            StoreVolume volume,
+            HostImages host,
+            HostImages.Image image,
+            List<String> users,
+            Consumer<String> progress) {
         long limit = limit(System.getenv());
         for (boolean mayRepeat = true; ; mayRepeat = false) {
             try {
-                return open(store -> store.keep(host, image, users, limit, progress));
+                boolean hasGrown = open(volume, store -> store.keep(host, image, users, limit, progress));
+                if (hasGrown) {
+                    trimAll(Optional.of(volume), limit, false);
+                }
+                return;
             } catch (MachineException | ExportException e) {
                 boolean isFull = PullError.of(image.name(), String.valueOf(e.getMessage())) == PullError.FULL_DISK;
                 // This also removes what the attempt has left.
-                long freed = bytes(open(store -> store.trim(isFull ? 0 : limit, false)), State.DROPPED);
+                long freed = bytes(trimAll(Optional.of(volume), isFull ? 0 : limit, false), State.DROPPED);
                 if (!mayRepeat || !isFull || freed == 0) {
                     throw e;
                 }
@@ -114,27 +146,32 @@ public final class ImageStore {
         }
     }
 
-    private String keep(
+    private static String folderOf(HostImages.Image image) {
+        return StoreVolume.FOLDER + "/images/" + image.key();
+    }
+
+    /** Returns whether it had to unpack the image. */
+    private boolean keep(
             HostImages host, HostImages.Image image, List<String> users, long limit, Consumer<String> progress) {
-        String folder = StoreVolume.FOLDER + "/images/" + image.key();
         List<String> claim = new ArrayList<>(List.of(image.key(), image.name(), container.id()));
         claim.addAll(users);
-        if (!awaitTurn(claim, image, progress).equals("whole")) {
-            String archive = folder + "/work/archive";
-            host.save(image, progress, stream -> container.unpack(stream, archive));
-            ImageArchive.requireLayers(archive, command -> container.exec(StoreContainer.LIMIT, command));
-            progress.accept("unpacking it, once for this computer");
-            container.run(ImageArchive.timeToUnpack(image.bytes()), "fill", List.of(image.key()));
+        if (awaitTurn(claim, image, progress).equals("whole")) {
+            trim(limit, false);
+            return false;
         }
-        trim(limit, false);
-        return folder + "/image.tar";
+        String archive = folderOf(image) + "/work/archive";
+        host.save(image, progress, stream -> container.unpack(stream, archive));
+        ImageArchive.requireLayers(archive, command -> container.exec(StoreContainer.LIMIT, command));
+        progress.accept("unpacking it, once for this project");
+        container.run(ImageArchive.timeToUnpack(image.bytes()), root, "fill", List.of(image.key()));
+        return true;
     }
 
     /** A command that is suspended keeps its turn, so this waits only as long as unpacking may take. */
     private String awaitTurn(List<String> claim, HostImages.Image image, Consumer<String> progress) {
         long start = System.nanoTime();
         do {
-            String answer = container.run(StoreContainer.LIMIT, "claim", claim);
+            String answer = container.run(StoreContainer.LIMIT, root, "claim", claim);
             if (!answer.startsWith("busy ")) {
                 return answer;
             }
@@ -150,23 +187,17 @@ public final class ImageStore {
      * @throws MachineException if the store fails
      */
     public static List<Stored> list() {
-        return withEngine(docker -> trimIfPresent(docker, Long.MAX_VALUE, true));
+        return trimAll(Optional.empty(), Long.MAX_VALUE, true);
     }
 
     /**
-     * Drops all images that are not in use, and the volume if nothing is left. Returns all that it had.
+     * Drops all images that are not in use, and each volume in which nothing is left. Returns all that they had.
      *
      * @param pretends whether to drop nothing
      * @throws MachineException if the store fails
      */
     public static List<Stored> empty(boolean pretends) {
-        return withEngine(docker -> {
-            List<Stored> all = trimIfPresent(docker, 0, pretends);
-            if (!pretends && all.stream().allMatch(image -> image.state() == State.DROPPED)) {
-                StoreVolume.remove(docker);
-            }
-            return all;
-        });
+        return trimAll(Optional.empty(), 0, pretends);
     }
 
     /** The size of the images in one state. */
@@ -177,22 +208,48 @@ public final class ImageStore {
                 .sum();
     }
 
-    private static List<Stored> trimIfPresent(DockerClient docker, long limit, boolean pretends) {
-        return StoreVolume.exists(docker) ? open(docker, store -> store.trim(limit, pretends)) : List.of();
+    /**
+     * Drops unused images until all volumes together fit into a limit, and removes those that have none left.
+     *
+     * @param first keeps its images before all others do
+     */
+    private static List<Stored> trimAll(Optional<StoreVolume> first, long limit, boolean pretends) {
+        return withEngine(docker -> {
+            Map<StoreVolume, String> folders = new LinkedHashMap<>();
+            Stream.concat(first.stream(), StoreVolume.all(docker).stream())
+                    .forEach(volume -> folders.put(volume, "/stores/" + volume.name()));
+            if (folders.isEmpty()) {
+                return List.of();
+            }
+            List<Stored> all = new ArrayList<>();
+            List<StoreVolume> emptied = new ArrayList<>();
+            try (StoreContainer container = StoreContainer.start(docker, folders)) {
+                folders.forEach((volume, folder) -> {
+                    long rest = Math.max(0, limit - bytes(all, State.USED) - bytes(all, State.KEPT));
+                    List<Stored> images = new ImageStore(docker, container, volume, folder).trim(rest, pretends);
+                    all.addAll(images);
+                    if (!pretends && images.stream().allMatch(image -> image.state() == State.DROPPED)) {
+                        emptied.add(volume);
+                    }
+                });
+            }
+            emptied.forEach(volume -> volume.remove(docker));
+            return all;
+        });
     }
 
     private List<Stored> trim(long limit, boolean pretends) {
         // In this order: a container that begins between the two questions must not be taken for one that has ended.
         List<String> noted = container
-                .run(StoreContainer.LIMIT, "users", List.of())
+                .run(StoreContainer.LIMIT, root, "users", List.of())
                 .lines()
                 .distinct()
                 .toList();
-        Set<String> existing = StoreVolume.users(docker);
+        Set<String> existing = volume.users(docker);
         List<String> arguments = new ArrayList<>(List.of(Long.toString(limit), pretends ? "pretend" : "drop"));
         noted.stream().filter(user -> !existing.contains(user)).forEach(arguments::add);
         return container
-                .run(StoreContainer.LIMIT, "trim", arguments)
+                .run(StoreContainer.LIMIT, root, "trim", arguments)
                 .lines()
                 .map(line -> line.split(" ", 3))
                 .map(words -> new Stored(
@@ -200,14 +257,12 @@ public final class ImageStore {
                 .toList();
     }
 
-    private static <T> T open(Function<ImageStore, T> work) {
-        return withEngine(docker -> open(docker, work));
-    }
-
-    private static <T> T open(DockerClient docker, Function<ImageStore, T> work) {
-        try (StoreContainer container = StoreContainer.start(docker)) {
-            return work.apply(new ImageStore(docker, container));
-        }
+    private static <T> T open(StoreVolume volume, Function<ImageStore, T> work) {
+        return withEngine(docker -> {
+            try (StoreContainer container = StoreContainer.start(docker, Map.of(volume, StoreVolume.FOLDER))) {
+                return work.apply(new ImageStore(docker, container, volume, StoreVolume.FOLDER));
+            }
+        });
     }
 
     private static <T> T withEngine(Function<DockerClient, T> work) {

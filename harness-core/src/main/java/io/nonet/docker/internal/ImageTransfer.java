@@ -88,7 +88,7 @@ public final class ImageTransfer {
     /**
      * Returns once these machines run the image from the store.
      *
-     * @param machines that have {@linkplain StoreVolume#isMountedBy mounted it}
+     * @param machines that have {@linkplain StoreVolume#mountedBy mounted it}
      * @param progress is told each advance in words
      * @throws MachineException if the store or a machine fails
      * @throws ExportException if the host's engine does

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -43,7 +44,10 @@ final class StoreContainer implements AutoCloseable {
         this.channel = channel;
     }
 
-    static StoreContainer start(DockerClient docker) {
+    /** @param folders where it has each volume */
+    static StoreContainer start(DockerClient docker, Map<StoreVolume, String> folders) {
+        List<Bind> binds = new ArrayList<>();
+        folders.forEach((volume, folder) -> binds.add(Bind.parse(volume.name() + ":" + folder)));
         try {
             String image = docker.listImagesCmd().withReferenceFilter("nonet/machine:*").exec().stream()
                     .max(Comparator.comparing(Image::getCreated))
@@ -55,7 +59,7 @@ final class StoreContainer implements AutoCloseable {
                     settings -> CommandChannel.serve(
                             settings,
                             Unconfined.host(Capability.SYS_ADMIN, Capability.NET_ADMIN)
-                                    .withBinds(Bind.parse(StoreVolume.NAME + ":" + StoreVolume.FOLDER))));
+                                    .withBinds(binds)));
             try {
                 return new StoreContainer(docker, container, CommandChannel.open(docker, container.id()));
             } catch (RuntimeException | IOException e) {
@@ -71,9 +75,9 @@ final class StoreContainer implements AutoCloseable {
         return container.id();
     }
 
-    /** Runs a command of the script, and returns what it printed. */
-    String run(Duration limit, String command, List<String> arguments) {
-        List<String> words = new ArrayList<>(List.of("perl", "-e", SCRIPT, "--", StoreVolume.FOLDER, command));
+    /** Runs a command of the script on the volume in a folder, and returns what it printed. */
+    String run(Duration limit, String folder, String command, List<String> arguments) {
+        List<String> words = new ArrayList<>(List.of("perl", "-e", SCRIPT, "--", folder, command));
         words.addAll(arguments);
         ExecResult result = exec(limit, words);
         if (!result.succeeded()) {

@@ -1,6 +1,9 @@
 package io.nonet.docker.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Bind;
@@ -8,61 +11,79 @@ import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.ContainerMount;
 import io.nonet.cluster.Machine;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The volume of the {@link ImageStore}, as the engine knows it. */
-public final class StoreVolume {
-    public static final String NAME = "nonet-image-store";
+/** One project's volume of the {@link ImageStore}, as the engine knows it. */
+public record StoreVolume(String name) {
+    /** The beginning of all names. Earlier releases had one volume of just this name, which their clusters still use. */
+    public static final String PREFIX = "nonet-image-store";
 
     /** In all containers, since links lead there. */
     static final String FOLDER = "/var/lib/nonet-store";
 
-    private StoreVolume() {}
+    private static final Pattern NAME = Pattern.compile(PREFIX + "(-[0-9a-f]{16})?");
 
-    /** For a client. The engine creates the volume if it is missing. */
-    public static Bind readOnly() {
-        return Bind.parse(NAME + ":" + FOLDER + ":ro");
+    /** That of the clusters which are launched in this folder. */
+    public static StoreVolume ofProject(Path folder) {
+        byte[] path = folder.toAbsolutePath().normalize().toString().getBytes(UTF_8);
+        return new StoreVolume(
+                PREFIX + "-%016x".formatted(UUID.nameUUIDFromBytes(path).getLeastSignificantBits()));
     }
 
-    /** False for droplets, and for the clients of earlier releases. */
-    public static boolean isMountedBy(Machine machine) {
+    /** Empty for droplets, and for the clients of the first releases. */
+    public static Optional<StoreVolume> mountedBy(Machine machine) {
         if (!(machine instanceof InContainer own)) {
-            return false;
+            return Optional.empty();
         }
-        return users(own.docker()).contains(own.id());
-    }
-
-    /** The ids of all containers that have mounted it. */
-    static Set<String> users(DockerClient docker) {
-        return docker.listContainersCmd().withShowAll(true).withVolumeFilter(List.of(NAME)).exec().stream()
-                .map(Container::getId)
-                .collect(Collectors.toSet());
-    }
-
-    static boolean exists(DockerClient docker) {
-        try {
-            docker.inspectVolumeCmd(NAME).exec();
-            return true;
-        } catch (NotFoundException e) {
-            return false;
-        }
-    }
-
-    /** Whether one of these containers has mounted the store, and finds no image in it. It need not run. */
-    public static boolean isEmptyIn(DockerClient docker, List<Container> containers) {
-        Optional<Container> client = containers.stream()
-                .filter(one -> Objects.requireNonNullElse(one.getMounts(), List.<ContainerMount>of()).stream()
-                        .anyMatch(mount -> NAME.equals(mount.getName())))
+        return own.docker().listContainersCmd().withShowAll(true).withIdFilter(List.of(own.id())).exec().stream()
+                .flatMap(StoreVolume::mountedBy)
                 .findFirst();
-        if (client.isEmpty()) {
-            return false;
+    }
+
+    private static Stream<StoreVolume> mountedBy(Container container) {
+        return named(
+                Stream.ofNullable(container.getMounts()).flatMap(List::stream).map(ContainerMount::getName));
+    }
+
+    /** Those of all projects, and last that of earlier releases. */
+    static List<StoreVolume> all(DockerClient docker) {
+        List<InspectVolumeResponse> volumes = docker.listVolumesCmd()
+                .withFilter("name", List.of(PREFIX))
+                .exec()
+                .getVolumes();
+        return named(Stream.ofNullable(volumes).flatMap(List::stream).map(InspectVolumeResponse::getName))
+                .sorted(Comparator.comparing(StoreVolume::name).reversed())
+                .toList();
+    }
+
+    private static Stream<StoreVolume> named(Stream<String> names) {
+        return names.filter(name -> name != null && NAME.matcher(name).matches())
+                .map(StoreVolume::new);
+    }
+
+    /** Those that these containers have mounted, and in which they find no image. They need not run. */
+    public static List<StoreVolume> emptyIn(DockerClient docker, List<Container> containers) {
+        Map<StoreVolume, String> users = new HashMap<>();
+        for (Container container : containers) {
+            mountedBy(container).forEach(volume -> users.put(volume, container.getId()));
         }
+        users.values().removeIf(container -> !isEmptyIn(docker, container));
+        return List.copyOf(users.keySet());
+    }
+
+    private static boolean isEmptyIn(DockerClient docker, String container) {
         try {
-            docker.copyArchiveFromContainerCmd(client.get().getId(), FOLDER + "/filled")
+            docker.copyArchiveFromContainerCmd(container, FOLDER + "/filled")
                     .exec()
                     .close();
             return false;
@@ -74,10 +95,22 @@ public final class StoreVolume {
         }
     }
 
+    /** For a client. The engine creates the volume if it is missing. */
+    public Bind readOnly() {
+        return Bind.parse(name + ":" + FOLDER + ":ro");
+    }
+
+    /** The ids of all containers that have mounted it. */
+    Set<String> users(DockerClient docker) {
+        return docker.listContainersCmd().withShowAll(true).withVolumeFilter(List.of(name)).exec().stream()
+                .map(Container::getId)
+                .collect(Collectors.toSet());
+    }
+
     /** Does nothing while a container has mounted it. */
-    public static void remove(DockerClient docker) {
+    public void remove(DockerClient docker) {
         try {
-            docker.removeVolumeCmd(NAME).exec();
+            docker.removeVolumeCmd(name).exec();
         } catch (DockerException expected) {
             // It is in use, or gone.
         }

@@ -1,4 +1,4 @@
-# Keeps the unpacked images of a computer. Runs in a container that has mounted the store at FOLDER; any number may run at once.
+# Keeps the unpacked images of a project. Runs in a container that has mounted the store at FOLDER; any number may run at once.
 #
 #   FOLDER users                    prints the containers that use an image
 #   FOLDER claim KEY NAME USER…     notes that these containers use an image, and prints "busy WORDS" if another container works on it.

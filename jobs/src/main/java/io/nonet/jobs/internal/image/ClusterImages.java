@@ -178,8 +178,9 @@ public final class ClusterImages {
                 .map(has -> has.getKey())
                 .toList();
         List<Machine> rest = new ArrayList<>(lacking);
-        List<Machine> withStore =
-                lacking.stream().filter(StoreVolume::isMountedBy).toList();
+        List<Machine> withStore = lacking.stream()
+                .filter(client -> StoreVolume.mountedBy(client).isPresent())
+                .toList();
         if (!withStore.isEmpty() && share(transfer, name, withStore)) {
             rest.removeAll(withStore);
         }

@@ -11,6 +11,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.observe.Timeline;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,10 +76,11 @@ public final class TaskImages {
      * Begins to unpack those images of these jobs that the user's engine has, and returns at once. {@link ClusterImages} waits for that,
      * and says what is wrong if it fails.
      *
+     * @param project the folder in which their cluster is launched
      * @param ended the store keeps the images until this is released
      * @throws EnvironmentUnusableException if the user's limit for the store is wrong
      */
-    public static void unpackAhead(List<JobModel> jobs, Semaphore ended) {
+    public static void unpackAhead(Path project, List<JobModel> jobs, Semaphore ended) {
         List<ImageName> names = names(jobs).stream()
                 .flatMap(text -> ImageName.parse(text).stream())
                 .toList();
@@ -86,17 +88,17 @@ public final class TaskImages {
             return;
         }
         var unused = ImageStore.limit(System.getenv());
-        Thread thread = new Thread(() -> unpack(names, ended), "nonet-unpack");
+        Thread thread = new Thread(() -> unpack(project, names, ended), "nonet-unpack");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private static void unpack(List<ImageName> names, Semaphore ended) {
+    private static void unpack(Path project, List<ImageName> names, Semaphore ended) {
         try (HostImages host = HostImages.open()) {
             List<HostImages.Image> images =
                     names.stream().flatMap(name -> host.find(name).stream()).toList();
             if (!images.isEmpty()) {
-                ImageStore.reserve(host, images, ended::acquireUninterruptibly);
+                ImageStore.reserve(project, host, images, ended::acquireUninterruptibly);
             }
         } catch (RuntimeException expected) {
             // The cluster tries the same, and tells the error.

@@ -175,6 +175,7 @@ public final class TrialRunner {
         }
         if (running.isEmpty()) {
             TaskImages.unpackAhead(
+                    host.folder(),
                     ParsedJobs.running(fitted.parsed().ofAllVersions(), request.onlyStarts()).stream()
                             .map(AdaptedJob::model)
                             .toList(),
