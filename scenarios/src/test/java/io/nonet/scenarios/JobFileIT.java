@@ -48,6 +48,24 @@ class JobFileIT {
     private Path folder;
 
     @Test
+    void aGivenVariableBeatsItsFileAndMustBeDeclared(Cluster cluster) throws IOException {
+        Files.writeString(folder.resolve("app.conf"), "any");
+        Path variables = Files.writeString(folder.resolve("more.hcl"), "command = \"sleep\"\ncount = 7\n");
+        JobFile file = JobFile.read(Files.writeString(folder.resolve("shop.nomad"), JOB))
+                .withVariableFile(variables)
+                .withVariable("command", "it's = \"$HOME\"\nä");
+
+        JobSpec spec = file.parse(cluster);
+
+        assertThat(spec.json().at("/TaskGroups/0/Count").asInt()).isEqualTo(7);
+        assertThat(spec.json().at("/TaskGroups/0/Tasks/0/Config/command").asText())
+                .isEqualTo("it's = \"$HOME\"\nä");
+        assertThatThrownBy(() -> file.withVariable("comand", "x").parse(cluster))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("\"comand\"");
+    }
+
+    @Test
     void readsVariablesFilesAndTheNamespace(Cluster cluster) throws IOException {
         Files.writeString(folder.resolve("app.conf"), "it's: $HOME");
         Path variables = Files.writeString(folder.resolve("more.hcl"), "command = \"sleep\"");

@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.outline.FileScope;
+import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.junit.Story;
 import io.nonet.topology.config.MachineFile;
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +25,10 @@ final class NomadCommand {
     private static final int PROCESSOR_SECONDS = 8;
 
     private static final int KILLED = 137;
+
+    /** Runs a command with the variables on its input. A shell could not export a name with a hyphen. */
+    private static final String WITH_ENVIRONMENT =
+            "perl -0 -e 'while (<STDIN>) { chomp; ($name, $value) = split /=/, $_, 2; $ENV{$name} = $value } exec @ARGV or die $!' --";
 
     private final JobFile file;
     private final String fileName;
@@ -91,10 +98,14 @@ final class NomadCommand {
         List<MachineFile> files = new ArrayList<>();
         StringBuilder run = new StringBuilder(
                 "cd " + JobFile.quoted(working.toString()) + " || exit\nulimit -t " + PROCESSOR_SECONDS + "\n");
-        file.environment()
-                .forEach((variable, value) -> run.append("export " + JobFile.quoted(variable + "=" + value) + "\n"));
+        // Every user of the host sees the command line, so the values go through the environment.
+        Map<String, String> environment = new TreeMap<>(file.environment());
+        file.variables().forEach((variable, value) -> environment.put("NOMAD_VAR_" + variable, value));
+        StringBuilder entries = new StringBuilder();
+        environment.forEach((name, value) -> entries.append(name + "=" + value + "\0"));
+        files.add(new MachineFile(folder + "/environment", entries.toString(), 0600));
         files.add(new MachineFile(working + "/" + fileName, file.hcl(), 0600));
-        run.append("exec nomad job run -output");
+        run.append("exec <" + folder + "/environment " + WITH_ENVIRONMENT + " nomad job run -output");
         if (file.reading().isHcl1()) {
             // It has no variables.
             run.append(" -hcl1 -hcl2-strict=false");
@@ -103,15 +114,24 @@ final class NomadCommand {
             for (Path values : file.variableFiles()) {
                 // Nomad tells HCL from JSON by the file's extension.
                 String copy = copyOf(number++);
-                files.add(new MachineFile(copy, ValuesFile.text(values), 0600));
+                String text = VariableFileText.without(file.variables().keySet(), ValuesFile.text(values));
+                files.add(new MachineFile(copy, text, 0600));
                 run.append(" -var-file ").append(JobFile.quoted(copy));
             }
-            file.variables()
-                    .forEach((variable, value) -> run.append(" -var ").append(JobFile.quoted(variable + "=" + value)));
+            // Nomad refuses an unknown variable only on the command line.
+            undeclared().forEach(variable -> run.append(" -var ").append(JobFile.quoted(variable + "=")));
         }
         run.append(" -- ").append(JobFile.quoted(fileName)).append('\n');
         files.add(new MachineFile(folder + "/run", run.toString(), 0600));
         return files;
+    }
+
+    private List<String> undeclared() {
+        List<String> declared = HclOutline.variables(file.hcl());
+        boolean isJson = file.hcl().stripLeading().startsWith("{");
+        return file.variables().keySet().stream()
+                .filter(name -> !isJson && name.matches("\\p{ASCII}*") && !declared.contains(name))
+                .toList();
     }
 
     private String copyOf(int variableFile) {
@@ -124,6 +144,7 @@ final class NomadCommand {
         String message = (result.stderr().isBlank() ? result.stdout() : result.stderr())
                 .replaceFirst("(?s)^Error getting job struct: (Error parsing job file from [^\\n]*:\\n)?", "")
                 .replace("<nil>: ", "")
+                .replace(" from env>", ">")
                 .strip();
         for (int i = 0; i < file.variableFiles().size(); i++) {
             message = message.replace(copyOf(i), file.variableFiles().get(i).toString());
