@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,11 +57,13 @@ public final class Relay implements Dialer, AutoCloseable {
     /** The node that it runs on; empty if it is beside the cluster. */
     private volatile Optional<NodeSpec> host = Optional.empty();
 
+    private final String secret;
     private int port = FIRST_PORT;
     private final AtomicLong failures = new AtomicLong();
 
-    /** One whose other end listens at this address. */
-    public Relay(InetSocketAddress address, Runnable stop) {
+    /** One whose other end listens at this address, and has read this secret. */
+    public Relay(InetSocketAddress address, String secret, Runnable stop) {
+        this.secret = secret;
         this.address = address;
         stops.add(stop);
     }
@@ -84,7 +87,7 @@ public final class Relay implements Dialer, AutoCloseable {
     }
 
     private static Relay start(Cluster cluster, String name, int port, Runnable stop) {
-        Relay relay = new Relay(new InetSocketAddress(0), stop);
+        Relay relay = new Relay(new InetSocketAddress(0), UUID.randomUUID().toString(), stop);
         relay.port = port;
         try {
             relay.open(cluster, name);
@@ -109,14 +112,20 @@ public final class Relay implements Dialer, AutoCloseable {
                 cluster,
                 name,
                 files(),
-                List.of("sh", "-c", MORE_FILES + "exec perl " + SCRIPT + " 0.0.0.0:" + port),
+                List.of("sh", "-c", MORE_FILES + "exec perl " + SCRIPT + " 0.0.0.0:" + port + " <" + secretFile()),
                 port);
         stops.add(0, container::close);
         address = container.address(port);
     }
 
-    private static List<MachineFile> files() {
-        return List.of(new MachineFile(SCRIPT, Resources.text(Relay.class, "relay.pl"), 0644));
+    private List<MachineFile> files() {
+        return List.of(
+                new MachineFile(SCRIPT, Resources.text(Relay.class, "relay.pl"), 0644),
+                new MachineFile(secretFile(), secret + "\n", 0600));
+    }
+
+    private String secretFile() {
+        return "/run/nonet-relay-" + port + ".secret";
     }
 
     private void runOn(Machine machine) {
@@ -125,8 +134,8 @@ public final class Relay implements Dialer, AutoCloseable {
         // An earlier process may have left one.
         stop.run();
         machine.write(files());
-        String start = MORE_FILES + "setsid --fork perl " + SCRIPT + " 127.0.0.1:" + port
-                + " </dev/null >/dev/null 2>&1; /usr/local/lib/nonet/wait-for port " + port;
+        String start = MORE_FILES + "setsid --fork perl " + SCRIPT + " 127.0.0.1:" + port + " <" + secretFile()
+                + " >/dev/null 2>&1; /usr/local/lib/nonet/wait-for port " + port;
         machine.run(LIMIT, "cannot start the relay", List.of("sh", "-c", start));
         stops.add(0, stop);
         host = Optional.of(machine.node());
@@ -173,8 +182,8 @@ public final class Relay implements Dialer, AutoCloseable {
             @Override
             public void connect(SocketAddress endpoint, int timeout) throws IOException {
                 InetSocketAddress target = (InetSocketAddress) endpoint;
-                String line =
-                        target.getAddress().getHostAddress() + " " + target.getPort() + " " + linger.toSeconds() + "\n";
+                String line = secret + " " + target.getAddress().getHostAddress() + " " + target.getPort() + " "
+                        + linger.toSeconds() + "\n";
                 int usualTimeout = getSoTimeout();
                 boolean wasHeard = false;
                 int answer;
@@ -214,7 +223,7 @@ public final class Relay implements Dialer, AutoCloseable {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(address, (int) LIMIT.toMillis());
             socket.setSoTimeout((int) LIMIT.toMillis());
-            socket.getOutputStream().write("work\n".getBytes(US_ASCII));
+            socket.getOutputStream().write((secret + " work\n").getBytes(US_ASCII));
             Matcher answer = Pattern.compile("(\\d+) (\\d+) (\\d+)\n")
                     .matcher(new String(socket.getInputStream().readAllBytes(), US_ASCII));
             return answer.matches()

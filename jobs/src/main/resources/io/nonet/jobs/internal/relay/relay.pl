@@ -1,6 +1,8 @@
-# Connects the host to any address of the cluster's network: perl relay.pl ADDRESS:PORT
+# Connects the host to any address of the cluster's network: perl relay.pl ADDRESS:PORT <FILE
 #
-# A client sends the line "ADDRESS PORT LINGER", and gets "." at once. Then it gets "+" if it is connected, "r" if the connection was
+# Any user of the host reaches its port. So a client begins with the secret that is the first line of its input, and a space.
+#
+# Then it sends the line "ADDRESS PORT LINGER", and gets "." at once. Then it gets "+" if it is connected, "r" if the connection was
 # refused, or "t" if nobody answered within 1.5 s, in which Linux has asked twice. After the client's last byte, the other side may go on
 # until it has been silent for LINGER seconds.
 #
@@ -16,6 +18,7 @@ use POSIX '_exit';
 use Time::HiRes qw(CLOCK_MONOTONIC CLOCK_PROCESS_CPUTIME_ID clock_gettime time);
 
 my ($address) = @ARGV;
+my ($secret) = <STDIN> =~ /(\S+)/ or die "Expected a secret\n";
 $SIG{PIPE} = $SIG{CHLD} = 'IGNORE';
 my $server = IO::Socket::INET->new(LocalAddr => $address, Listen => 4096, ReuseAddr => 1, Blocking => 0)
     or die "Cannot listen on $address: $!\n";
@@ -66,8 +69,10 @@ sub serve {
     if ($link->{state} eq 'line') {
         return !$is_late if !vec $readable, fileno $link->{client}, 1;
         receive($link->{client}, \$link->{to_service}) && length $link->{to_service} < 100 or return 0;
+        return 1 if $link->{to_service} !~ /\n/;
+        $link->{to_service} =~ s/^\Q$secret\E // or return 0;
         return work($link->{client}) if $link->{to_service} eq "work\n";
-        return 0 if $link->{to_service} =~ /\n/ && !call($link);
+        call($link) or return 0;
     } elsif ($link->{state} eq 'connecting') {
         if (vec $writable, fileno $link->{service}, 1) {
             local $! = $link->{service}->sockopt(SO_ERROR);

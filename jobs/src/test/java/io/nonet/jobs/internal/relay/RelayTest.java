@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -115,5 +116,18 @@ class RelayTest {
                     }
                 },
                 task -> new Thread(task).start());
+    }
+
+    @Test
+    void servesNobodyWhoLacksItsSecret() {
+        try (LocalRelay own = new LocalRelay()) {
+            for (String secret : List.of("", "guess", "known-to-both-end")) {
+                try (Relay stranger = new Relay(own.address(), secret, () -> {})) {
+                    assertThat(stranger.answers()).isFalse();
+                    assertThat(stranger.work()).isEmpty();
+                }
+            }
+            assertThat(own.relay().answers()).isTrue();
+        }
     }
 }

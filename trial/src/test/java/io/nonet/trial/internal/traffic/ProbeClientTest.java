@@ -196,7 +196,7 @@ class ProbeClientTest {
     @Test
     void aRelayThatHangsIsNotATimeOutOfTheService() throws IOException {
         try (ServerSocket deaf = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-                Relay hanging = new Relay((InetSocketAddress) deaf.getLocalSocketAddress(), () -> {})) {
+                Relay hanging = new Relay((InetSocketAddress) deaf.getLocalSocketAddress(), "secret", () -> {})) {
             ProbeClient client = new ProbeClient(
                     TestingGroups.probe(GET).call(), hanging, () -> target(1), Duration.ofMillis(300), () -> 0);
 
