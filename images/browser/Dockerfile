@@ -5,5 +5,5 @@ FROM ${BASE}
 RUN useradd --uid 1000 --create-home --shell /usr/sbin/nologin browser && mkdir /etc/browser
 COPY rootfs/ /
 USER browser
-RUN check-image tini chromium chromedriver certutil pk12util
+RUN check-image tini chromium chromedriver certutil pk12util /usr/sbin/nginx perl
 ENTRYPOINT ["/usr/bin/tini", "--", "/usr/local/lib/nonet/browser"]

@@ -57,6 +57,7 @@ class DashboardIT {
         up = TestingCommand.start(folder, "up", "--name", NAME, "--config", "small.yaml", "--dashboard");
         address = URI.create(up.line("http://127.0.0.1:", LAUNCHED));
         container = BrowserContainer.start(NAME, "browser", List.of());
+        container.allow(address);
         driver = new RemoteWebDriver(
                 container.driver().toURL(),
                 new ImmutableCapabilities(Map.of(

@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.Gateways;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -68,6 +71,20 @@ final class GatewayTunnel implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the script gateway.pl", e);
         }
+    }
+
+    /**
+     * The script's input, for docker-java. That copies it in a thread of its own, which dies of an exception if the container ends first.
+     * That must reach neither the console nor a wait that catches uncaught exceptions.
+     */
+    InputStream input(Pipe pipe) {
+        return new FilterInputStream(Channels.newInputStream(pipe.source())) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> GatewayTunnel.this.close());
+                return super.read(bytes, offset, length);
+            }
+        };
     }
 
     /** Makes the script listen, and returns its port once it does. */

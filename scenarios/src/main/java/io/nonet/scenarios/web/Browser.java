@@ -76,6 +76,7 @@ record Browser(Cluster cluster, RunFolder folder, BrowserContainer container, Re
 
     /** Opens an address. If that fails, {@link #error} tells why. */
     void open(URI address) {
+        container.allow(address);
         try {
             driver.get(address.toString());
         } catch (WebDriverException e) {
