@@ -100,12 +100,17 @@ public record Project(Path folder) {
         if (exact.flatMap(Project::folderOf).map(Project::real).equals(Optional.of(folder))) {
             return exact;
         }
-        Stream<ProvisionedCluster> suffixed = provisioner.list().stream()
-                .filter(cluster -> folderOf(cluster)
-                        .filter(launchedIn -> cluster.name().equals(withSuffix(name, launchedIn)))
-                        .isPresent())
-                .flatMap(cluster -> own(cluster).stream());
-        return Stream.concat(exact.stream(), suffixed)
+        return find(Stream.concat(exact.stream(), provisioner.list().stream()).toList(), name);
+    }
+
+    /** The same among clusters that were listed before. */
+    public Optional<ProvisionedCluster> find(List<ProvisionedCluster> clusters, String name) {
+        return clusters.stream()
+                .filter(cluster -> cluster.name().equals(name)
+                        || folderOf(cluster)
+                                .map(launchedIn -> withSuffix(name, launchedIn))
+                                .equals(Optional.of(cluster.name())))
+                .flatMap(cluster -> own(cluster).stream())
                 .max(Comparator.comparingInt(
                         cluster -> folderOf(cluster).map(Path::getNameCount).orElse(-1)));
     }

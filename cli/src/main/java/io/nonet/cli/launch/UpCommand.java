@@ -13,7 +13,6 @@ import io.nonet.cluster.Project;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.digitalocean.Quote;
 import io.nonet.digitalocean.internal.Binaries;
-import io.nonet.docker.DockerProvisioner;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.EnvoyImages;
 import io.nonet.topology.Agent;
@@ -249,13 +248,15 @@ public final class UpCommand extends CliCommand {
         if (!project.isDefault(topology.name())) {
             return topology;
         }
-        DockerProvisioner engine = context.engine().get();
-        Optional<ProvisionedCluster> own = project.find(engine, topology.name());
+        List<ProvisionedCluster> clusters = context.engine().get().list();
+        Optional<ProvisionedCluster> own = project.find(clusters, topology.name());
         if (own.isPresent()) {
             // The launch refuses it.
             return topology.withName(own.get().name());
         }
-        Optional<ProvisionedCluster> other = engine.find(topology.name());
+        Optional<ProvisionedCluster> other = clusters.stream()
+                .filter(cluster -> cluster.name().equals(topology.name()))
+                .findFirst();
         if (other.isEmpty()) {
             return topology;
         }
