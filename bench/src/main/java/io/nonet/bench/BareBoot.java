@@ -237,11 +237,6 @@ final class BareBoot implements Provisioner {
         }
 
         @Override
-        public URI toxiproxy() {
-            throw new UnsupportedOperationException("bare processes have no Toxiproxy");
-        }
-
-        @Override
         public ExecResult exec(Duration limit, List<String> command) {
             throw new MachineException(node.name(), "the benchmark runs no commands on bare nodes");
         }

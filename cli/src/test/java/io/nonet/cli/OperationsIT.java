@@ -191,7 +191,14 @@ class OperationsIT {
         assertThat(on("nomad-client-0", "ls /tmp /var/tmp /var/lib/nomad/alloc"))
                 .doesNotContain("started");
 
-        ok("snapshot restore saved/nomad.snap --start-jobs");
+        nonet(ExitCode.USAGE, "snapshot restore saved/nomad.snap --start-jobs");
+        ok("down");
+        up(" --allow 192.0.2.7");
+        nonet(ExitCode.USAGE, "snapshot restore saved/consul.snap");
+        assertThat(on("consul-0", "consul kv get -keys shop/")).isEmpty();
+        ok("down");
+        up(" --acl --offline");
+        ok("snapshot restore saved --start-jobs");
         on("nomad-client-0", "timeout 60 sh -c 'until [ -e /tmp/started ]; do sleep 0.2; done'");
     }
 

@@ -172,7 +172,9 @@ class ReleasedFilesTest {
     @Test
     void readsTheVersionsWithWhichAClusterWasLaunched() throws IOException {
         assertThat(TopologyText.read("mixed", released("second/cluster/topology-label")))
-                .contains(mixed().subnet(Subnet.parse("10.115.101.0/24")).build());
+                .contains(mixed().subnet(Subnet.parse("10.115.101.0/24"))
+                        .allow("all")
+                        .build());
     }
 
     @Test
@@ -300,6 +302,7 @@ class ReleasedFilesTest {
                     .contains(Topology.builder()
                             .subnet(Subnet.parse("10.83.7.0/24"))
                             .versions(new Versions("1.14.3", "1.4.3"))
+                            .allow("all")
                             .build());
             assertThat(found.lease().orElseThrow().expires()).isEqualTo(Instant.parse("2030-01-02T07:04:05Z"));
             assertThat(found.machines())

@@ -57,7 +57,11 @@ class ReleasedRecordTest {
 
         assertThat(labelled.like().orElseThrow().folder()).isEqualTo("production");
         assertThat(settings(labelled)).contains("leave_on_interrupt = true", "deadline = \"1m\"");
-        assertThat(LaunchedTopology.read(RECORD)).contains(labelled);
+        // That cluster has no packet filter, but a replay gets one.
+        assertThat(labelled.allow()).containsExactly("all");
+        Topology recorded = LaunchedTopology.read(RECORD).orElseThrow();
+        assertThat(recorded.allow()).isEmpty();
+        assertThat(recorded.toBuilder().allow("all").build()).isEqualTo(labelled);
     }
 
     @Test

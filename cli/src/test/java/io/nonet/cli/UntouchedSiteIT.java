@@ -2,8 +2,16 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cluster.Cluster;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
+import io.nonet.docker.SideContainer;
+import io.nonet.junit.NonetTest;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ServiceTraffic;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -11,12 +19,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** With {@code --like}, nobody calls an address of the user's files or keeps one of their secrets. All addresses lead to listeners of this test. */
+/**
+ * With default settings, no task calls a host outside its cluster. With {@code --like}, nobody calls an address of the user's files or keeps
+ * one of their secrets. All addresses lead to listeners of this test.
+ */
 class UntouchedSiteIT {
     private static final String NAME = "site-" + UUID.randomUUID().toString().substring(0, 8);
     private static final String SECRET = UUID.randomUUID().toString();
@@ -63,11 +86,308 @@ class UntouchedSiteIT {
             }
             """;
 
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final String IMAGE = "nonet/curl:1";
+
+    /** A job of one task, from its name, its type, more of its group, and its script. */
+    private static final String JOB = """
+            job "%s" {
+              type        = "%s"
+              datacenters = ["dc1"]
+              group "g" {
+                restart { attempts = 0 }
+                %s
+                task "t" {
+                  driver = "raw_exec"
+                  config {
+                    command = "bash"
+                    args    = ["-c", "%s"]
+                  }
+                }
+              }
+            }
+            """;
+
+    /** A group that ends by itself, from its name, more of the group, its driver, and more of its configuration and of its task. */
+    private static final String CALLER = """
+            group "%1$s" {
+              restart { attempts = 0 }
+              %2$s
+              task "t" {
+                driver = "%3$s"
+                config {
+                  command = "/usr/bin/curl"
+                  args    = ["-m9", "-d", "1", "http://SITE/%1$s"]
+                  %4$s
+                }
+                %5$s
+              }
+            }
+            """;
+
+    private static final String DOCKER = "image = \"" + IMAGE + "\"\n";
+    private static final String BRIDGE = "network { mode = \"bridge\" }";
+    private static final List<String> WAYS =
+            List.of("raw", "user", "exec", "exec-bridge", "docker", "docker-host", "docker-bridge");
+
+    private static final String CALLERS = "job \"callers\" {\ntype = \"sysbatch\"\ndatacenters = [\"dc1\"]\n"
+            + CALLER.formatted("raw", "", "raw_exec", "", "artifact { source = \"http://SITE/artifact\" }")
+            + CALLER.formatted("user", "", "raw_exec", "", "user = \"nobody\"")
+            + CALLER.formatted("exec", "", "exec", "", "")
+            + CALLER.formatted("exec-bridge", BRIDGE, "exec", "", "")
+            + CALLER.formatted("docker", "", "docker", DOCKER, "")
+            + CALLER.formatted("docker-host", "", "docker", DOCKER + "network_mode = \"host\"", "")
+            + CALLER.formatted("docker-bridge", BRIDGE, "docker", DOCKER, "")
+            + CALLER.formatted(
+                    "logs",
+                    "",
+                    "docker",
+                    DOCKER + "logging {\ntype = \"syslog\"\nconfig { syslog-address = \"tcp://SITE\" }\n}",
+                    "")
+            + CALLER.formatted("pull", "", "docker", "image = \"SITE/shop:1\"", "")
+            + "}";
+
+    private static TestingSite production;
+
+    @BeforeAll
+    static void startTheSite() {
+        production = new TestingSite();
+    }
+
+    @AfterAll
+    static void removeTheSite() {
+        production.close();
+    }
+
+    @BeforeEach
+    void forgetEarlierCalls() {
+        production.calls();
+    }
+
     @TempDir
     private Path folder;
 
     @TempDir
     private Path agents;
+
+    @Test
+    void onlyImagesAndArtifactsAreFetchedFromAKeptCluster() throws Exception {
+        try {
+            nonet("up", "--layout", "single");
+            assertThat(nonet("status")).doesNotContain(production.address);
+
+            List<String> calls = callInEachWay();
+
+            // The log driver may connect, but sends nothing.
+            assertThat(calls)
+                    .contains("tcp GET /artifact HTTP/1.1", "tcp TLS")
+                    .allMatch(call -> call.matches("tcp ((GET|HEAD) /artifact .*|TLS|)"));
+            assertThat(nonet("status")).contains(production.endpoint(), "--allow " + production.address);
+            assertThat(nonet("status", "--json")).contains('"' + production.endpoint() + '"');
+        } finally {
+            nonet("down");
+        }
+    }
+
+    @Test
+    void eachWayReachesAnAllowedHost() throws Exception {
+        try {
+            nonet("up", "--layout", "single", "--allow", production.address);
+
+            List<String> calls = callInEachWay();
+
+            assertThat(calls)
+                    .containsAll(WAYS.stream()
+                            .map(way -> "tcp POST /" + way + " HTTP/1.1")
+                            .toList())
+                    .contains("udp datagram")
+                    .anyMatch(call -> call.startsWith("tcp <"));
+            assertThat(nonet("status")).doesNotContain(production.endpoint());
+        } finally {
+            nonet("down");
+        }
+    }
+
+    @Test
+    void anAllowedNameOpensTheNamesBelowItAndOutlastsAReloadOfTheRules() throws Exception {
+        try {
+            nonet("up", "--layout", "single", "--allow", "partner.test");
+            // All names lead to the site. The node's resolver notices the new name server by itself.
+            onNode(
+                    "dnsmasq --conf-file=/dev/null --pid-file= --no-resolv --bind-interfaces --listen-address=127.0.0.77 --address=/test/"
+                            + production.address
+                            + " </dev/null >/dev/null 2>&1; echo nameserver 127.0.0.77 >/etc/nonet/resolv.conf");
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> !onNode("getent hosts bank.test").isEmpty());
+
+            onNode("curl -m5 bank.test:8080/bank");
+            assertThat(nonet("status")).contains("bank.test:8080", "--allow bank.test");
+            onNode("curl -m5 api.partner.test:8080/by-name");
+            onNode("nft -f /etc/nonet/link/rules.nft && curl -m5 " + production.endpoint() + "/reloaded");
+
+            assertThat(production.calls()).containsExactly("tcp GET /by-name HTTP/1.1", "tcp GET /reloaded HTTP/1.1");
+        } finally {
+            nonet("down");
+        }
+    }
+
+    /** Runs the job as users do, with Nomad's own command, and returns what has arrived. */
+    private List<String> callInEachWay() throws Exception {
+        onNode("ldd /usr/bin/curl | grep -o '/[^ ]*' | tar -chf - /usr/bin/curl -T - | docker import - " + IMAGE);
+        onNode("echo '" + CALLERS.replace("SITE", production.endpoint()) + "' | nomad job run -detach -");
+        onNode("bash -c 'echo datagram >/dev/udp/" + production.address + "/" + TestingSite.PORT + "'");
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(
+                                onNode("nomad job allocs -t '{{range .}}{{println .ClientStatus}}{{end}}' callers")
+                                        .strip()
+                                        .lines())
+                        .hasSize(WAYS.size() + 2)
+                        .allMatch(List.of("complete", "failed")::contains));
+        return production.calls();
+    }
+
+    @Test
+    void aTrialOfAJobThatFailsAfterARefusalIsInconclusive() throws Exception {
+        Files.writeString(folder.resolve("mailer.nomad"), mailer());
+
+        String refused = run(ExitCode.INCONCLUSIVE, "try", "mailer.nomad", "--layout", "single", "--against", "none");
+
+        assertThat(refused).contains(production.endpoint(), "--allow " + production.address);
+        assertThat(production.calls()).isEmpty();
+
+        run(ExitCode.OK, "try", "mailer.nomad", "--layout", "single", "--against", "none", "--allow", "all");
+
+        assertThat(production.calls()).contains("tcp POST /send HTTP/1.1");
+    }
+
+    @Test
+    void aRehearsalNamesWhatItsJobHasCalledInVain() throws Exception {
+        String agent = RehearsalIT.SERVER + RehearsalIT.CLIENT;
+        Files.writeString(Files.createDirectory(folder.resolve("today")).resolve("nomad.hcl"), agent);
+        Files.writeString(
+                Files.createDirectory(folder.resolve("next")).resolve("nomad.hcl"),
+                agent + "client { gc_interval = \"5m\" }");
+        Files.writeString(
+                folder.resolve("worker.nomad"), JOB.formatted("worker", "service", "", post() + " && exec sleep 999"));
+
+        String printed = run(ExitCode.INCONCLUSIVE, "rehearse", "worker.nomad", "--like", "today", "--to", "next");
+
+        assertThat(printed).contains(production.endpoint(), "--allow " + production.address);
+        assertThat(production.calls()).isEmpty();
+    }
+
+    @Test
+    void aFailedTestNamesWhatWasRefusedSinceTheReset() {
+        Properties before = (Properties) System.getProperties().clone();
+        // They fail on purpose. Their own folder keeps them out of the build's report.
+        System.setProperty("nonet.runs", folder.resolve("runs").toString());
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        try {
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(selectClass(Failing.class))
+                                    .build(),
+                            listener);
+        } finally {
+            System.setProperties(before);
+        }
+
+        assertThat(listener.getSummary().getFailures())
+                .map(failure -> Throwables.getStackTrace(failure.getException()))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains(production.endpoint(), "-neighbour:" + TestingSite.PORT),
+                        traffic -> assertThat(traffic).contains("outside the cluster"),
+                        second -> assertThat(second)
+                                .contains("for its own reason")
+                                .doesNotContain(production.address));
+        assertThat(production.calls()).isEmpty();
+    }
+
+    /** Maven does not run this class; the test above does. */
+    @NonetTest(layout = "single")
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class Failing {
+        @Test
+        void callsHostsOutside(Cluster cluster) {
+            List<String> server = List.of("perl", "-e", TestingSite.SERVER, "0.0.0.0:" + TestingSite.PORT);
+            try (SideContainer neighbour =
+                    SideContainer.start(cluster, "neighbour", List.of(), server, TestingSite.PORT)) {
+                String script = "curl -m5 " + neighbour.networkName() + ":" + TestingSite.PORT + "; " + post();
+                RunningJob.run(
+                                cluster,
+                                new JobFile(
+                                        "mailer.nomad",
+                                        JOB.formatted("mailer", "batch", "reschedule { attempts = 0 }", script)))
+                        .awaitCompletion();
+            }
+        }
+
+        @Test
+        void failsForAServiceOutside(Cluster cluster) {
+            String[] site = production.endpoint().split(":", -1);
+            cluster.machines()
+                    .get(0)
+                    .exec(
+                            LIMIT,
+                            List.of(
+                                    "consul",
+                                    "services",
+                                    "register",
+                                    "-name=billing",
+                                    "-address=" + site[0],
+                                    "-port=" + site[1]));
+            try (ServiceTraffic traffic = ServiceTraffic.discovering(cluster, "billing")) {
+                await().until(() -> !traffic.requests().isEmpty());
+                assertThat(traffic.failures()).isEmpty();
+            }
+        }
+
+        @Test
+        void failsLater(Cluster cluster) {
+            throw new AssertionError("It fails on " + cluster.name() + " for its own reason.");
+        }
+    }
+
+    @Test
+    @ExtendWith(NeedsContainerDroplets.class)
+    void theTasksOfDropletsReachOnlyTheirCluster() throws Exception {
+        try (TestingCloud cloud = new TestingCloud("site", folder)) {
+            Function<String, String> nonet = line -> {
+                TestingCommands.Ended ended = cloud.nonet.run(LIMIT, line);
+                assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);
+                return ended.output();
+            };
+            String job = mailer().replace(
+                            "config {",
+                            "artifact { source = \"http://" + production.endpoint() + "/artifact\" }\nconfig {");
+            var unused = nonet.apply("up --on digitalocean --layout single --region sgp1 --yes --ttl 20m");
+            unused = nonet.apply("exec node-0 -- sh -c 'echo \"$0\" | nomad job run -detach -' '" + job + "'");
+
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(nonet.apply("status")).contains(production.endpoint()));
+            assertThat(production.calls()).isNotEmpty().allMatch(call -> call.contains(" /artifact "));
+            unused = nonet.apply("down");
+            cloud.assertNothingLeft();
+        }
+    }
+
+    private static String mailer() {
+        return JOB.formatted("mailer", "batch", "reschedule { attempts = 0 }", post());
+    }
+
+    private static String post() {
+        return "curl -fsS -m 3 -d invoice=1 http://" + production.endpoint() + "/send";
+    }
+
+    /** Returns all that it has printed, as one line. */
+    private String run(int exitCode, String... words) throws Exception {
+        TestingCommand run = TestingCommand.start(folder, words);
+        run.requireExit(exitCode, LIMIT);
+        return run.printed().replaceAll("\\s+", " ");
+    }
 
     @Test
     void callsNoAddressAndKeepsNoSecret() throws Exception {

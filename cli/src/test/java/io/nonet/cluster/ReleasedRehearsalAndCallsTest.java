@@ -125,7 +125,11 @@ class ReleasedRehearsalAndCallsTest {
 
         assertThat(labelled.acl()).isTrue();
         assertThat(labelled.nodes()).hasSize(3);
-        assertThat(LaunchedTopology.read(RECORD)).contains(labelled);
+        // That cluster has no packet filter, but a replay gets one.
+        assertThat(labelled.allow()).containsExactly("all");
+        Topology recorded = LaunchedTopology.read(RECORD).orElseThrow();
+        assertThat(recorded.allow()).isEmpty();
+        assertThat(recorded.toBuilder().allow("all").build()).isEqualTo(labelled);
     }
 
     @Test

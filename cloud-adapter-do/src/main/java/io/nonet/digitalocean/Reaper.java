@@ -44,7 +44,7 @@ final class Reaper {
         this.clock = folder.clock();
     }
 
-    /** @param arguments the run's ID. The working directory is its {@link ReaperFolder}. */
+    /** Takes the run's ID. The working directory is its {@link ReaperFolder}. */
     public static void main(String[] arguments) throws IOException {
         ApiAccess access = ReaperProcess.readSettings(System.in);
         // Opens all jars now, so that it does not matter if the cache is emptied.

@@ -51,10 +51,15 @@ public final class Evidence {
         this.taskFiles = taskFiles;
     }
 
-    /** Reads the state of the cluster and the output of its tasks now. What cannot be read within some seconds is named instead. */
-    public static Evidence of(Cluster cluster) {
+    /**
+     * Reads the state of the cluster and the output of its tasks now. What cannot be read within some seconds is named instead.
+     *
+     * @param known what the caller knows to be amiss, for the start of the summary
+     */
+    public static Evidence of(Cluster cluster, List<String> known) {
         Timeline timeline = cluster.timeline();
-        List<String> faults = RecentFaults.of(timeline.snapshot(), activeFaults(cluster), timeline.nanos());
+        List<String> faults = new ArrayList<>(known);
+        faults.addAll(RecentFaults.of(timeline.snapshot(), activeFaults(cluster), timeline.nanos()));
         ClusterState state = StateReader.read(cluster);
         Redaction redaction = timeline.redaction().and(cluster.directory().secrets());
         List<Allocation> worst = state.worstFirst().stream()
@@ -84,7 +89,7 @@ public final class Evidence {
 
     /** Reads and saves everything. */
     public static void collect(Cluster cluster, RunFolder folder) {
-        of(cluster).save(folder);
+        of(cluster, List.of()).save(folder);
     }
 
     /** Saves what was read in {@code tasks/}, and in {@code nodes/} the logs and state that the nodes have now. */

@@ -34,9 +34,6 @@ public interface Machine {
         throw new MachineException(node().name(), "its provider does not support Vault");
     }
 
-    /** The HTTP address by which the host reaches the control API of the node's Toxiproxy, on loopback only. */
-    URI toxiproxy();
-
     /** The address by which the host reaches a port on the machine's loopback interface; empty if it cannot, as with containers. */
     default Optional<InetSocketAddress> loopback(int port) {
         return Optional.empty();
@@ -83,13 +80,12 @@ public interface Machine {
      * @param progress gets the lines of a build, if the runtime needs one
      */
     default void installJava(Consumer<String> progress) {
-        run(
-                Duration.ofMinutes(10),
-                "cannot install Java",
-                List.of(
-                        "sh",
-                        "-c",
-                        "mkdir -p /usr/share/man/man1 && apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -q -y install --no-install-recommends default-jre-headless"));
+        run(Duration.ofMinutes(10), "cannot install Java", List.of("sh", "-c", """
+                        . /etc/nonet/machine.env
+                        # As its own user, apt would lose the group that the packet filter lets out.
+                        apt="${FETCH:-} apt-get -q -o APT::Sandbox::User=root"
+                        mkdir -p /usr/share/man/man1 && $apt update && DEBIAN_FRONTEND=noninteractive $apt -y install --no-install-recommends default-jre-headless
+                        """));
     }
 
     /**

@@ -46,7 +46,7 @@ final class NomadRestore {
     private final AgentSystem nomad;
     /** The content of the user's keys, by their files' names. */
     private final Map<String, String> keys = new HashMap<>();
-    /** Of the cluster's clients and servers, as far as these are up. */
+    /** Of the cluster's clients and servers, and of their Consul agents, as far as these are up. */
     private final Set<String> nodeIds = new HashSet<>();
 
     private final Set<String> keyIds = new HashSet<>();
@@ -61,7 +61,7 @@ final class NomadRestore {
         for (NodeSpec node : nomad.agents()) {
             if (cluster.findMachine(node).filter(Machine::isUp).isPresent()) {
                 cluster.shell(node)
-                        .exec("cd /var/lib/nomad && grep -hs . client/client-id server/node-id")
+                        .exec("cd /var/lib/nomad && grep -hs . client/client-id server/node-id ../consul/node-id")
                         .stdout()
                         .lines()
                         .forEach(nodeIds::add);
@@ -135,12 +135,16 @@ final class NomadRestore {
                                 .toList());
     }
 
-    /** @param restore the agent's own command */
-    void run(SnapshotFile snapshot, Runnable restore, ForeignJobs jobs) {
-        boolean isForeign = Collections.disjoint(snapshot.mentioned(), nodeIds)
+    /** Whether another cluster has made a snapshot, of Consul or of Nomad. */
+    boolean isForeign(SnapshotFile snapshot) {
+        return Collections.disjoint(snapshot.mentioned(), nodeIds)
                 && Collections.disjoint(
                         snapshot.mentioned(), cluster.directory().readSavedIds());
-        boolean stopsJobs = isForeign && jobs == ForeignJobs.STOPPED;
+    }
+
+    /** @param restore the agent's own command */
+    void run(SnapshotFile snapshot, Runnable restore, ForeignJobs jobs) {
+        boolean stopsJobs = isForeign(snapshot) && jobs == ForeignJobs.STOPPED;
         giveKeys();
         Set<String> running = running(cluster.nomad(procedure.leader(nomad))).keySet();
         if (stopsJobs) {

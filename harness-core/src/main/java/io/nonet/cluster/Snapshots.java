@@ -13,6 +13,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.VersionNumber;
+import io.nonet.topology.internal.Egress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ public final class Snapshots {
             for (Path file : files) {
                 if (!OutputFile.isFreeForCopy(file)) {
                     throw new TopologyException(folder.toString(), "only Nonet's snapshots", file.toString())
-                            .saying(new ForeignFileException(file).getMessage());
+                            .saying(ForeignFileException.words(file));
                 }
             }
         } catch (IOException e) {
@@ -175,7 +176,8 @@ public final class Snapshots {
     /**
      * Checks a folder of snapshots as far as that needs no cluster.
      *
-     * @throws TopologyException if it has none, or one is damaged, too new for this topology, or of an agent that it lacks
+     * @throws TopologyException if it has none, or one is damaged, too new for this topology, or of an agent that it lacks, or if
+     *     the agents could call hosts outside
      */
     public static void requireRestorable(Path folder, Topology topology) {
         for (Path path : filesIn(folder, "Name a folder with one or both.")) {
@@ -185,6 +187,7 @@ public final class Snapshots {
                         path, "the cluster has no " + snapshot.agent().title() + ".");
             }
             requireNotNewer(snapshot, topology);
+            requireConfined(snapshot, topology, ForeignJobs.STOPPED);
         }
     }
 
@@ -194,7 +197,8 @@ public final class Snapshots {
      *
      * @param files at most one of each system, with any name
      * @param keystore a copy of that folder of a Nomad server
-     * @throws TopologyException if a file is no snapshot, is not whole, or is of a newer version; nothing was changed
+     * @throws TopologyException if a file is no snapshot, is not whole, is of a newer version, or is of another cluster while
+     *     the agents can call hosts outside; nothing was changed
      * @throws EnvironmentUnusableException if a system has no leader, a Nomad server does not answer, or {@link Operations} refuses it;
      *     nothing was changed
      */
@@ -216,6 +220,9 @@ public final class Snapshots {
             // Throws if the cluster lacks that agent.
             var unused = snapshot.agent() == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
             requireNotNewer(snapshot, cluster.topology());
+            if (nomad.isForeign(snapshot)) {
+                requireConfined(snapshot, cluster.topology(), jobs);
+            }
         }
         List<String> arguments = new ArrayList<>();
         files.forEach(path -> arguments.add(path.toAbsolutePath().toString()));
@@ -256,6 +263,17 @@ public final class Snapshots {
                             }));
         } finally {
             holders.forEach((agent, holder) -> NodeCopy.on(cluster, holder).remove(onNode(agent)));
+        }
+    }
+
+    /** The state of another cluster may name its real peers and its Vault, and its jobs their artifacts, with credentials. */
+    private static void requireConfined(SnapshotFile snapshot, Topology topology, ForeignJobs jobs) {
+        boolean startsJobs = jobs == ForeignJobs.STARTED && snapshot.agent() == Agent.NOMAD;
+        if (startsJobs ? !topology.offline() : !Egress.confinesAgents(topology)) {
+            throw SnapshotFile.wrong(
+                    snapshot.path(),
+                    "it is of another cluster, and %s could call the real addresses in it. Restore it on a cluster that was launched with --offline."
+                            .formatted(startsJobs ? "the downloads of its jobs" : "the agents of this one"));
         }
     }
 

@@ -20,6 +20,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.AgentProfiles;
+import io.nonet.topology.internal.Allowed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public final class TopologyText {
         if (topology.offline()) {
             label.put("offline", true);
         }
+        topology.allow().forEach(label.putArray("allow")::add);
         if (topology.connect()) {
             label.put("connect", true);
         }
@@ -150,8 +152,14 @@ public final class TopologyText {
         return List.of(JSON.convertValue(json.required(field), type));
     }
 
-    /** Reads a topology; empty if the text is null or not in this format. */
+    /** Reads the topology of a running cluster; empty if the text is null or not in this format. */
     public static Optional<Topology> read(String cluster, @Nullable String text) {
+        // Its tasks reach everything if it was launched before there was such a field.
+        return read(cluster, text, List.of(Allowed.ALL));
+    }
+
+    /** @param unstated what it allows if the text does not say */
+    static Optional<Topology> read(String cluster, @Nullable String text, List<String> unstated) {
         if (text == null) {
             return Optional.empty();
         }
@@ -173,6 +181,7 @@ public final class TopologyText {
                     label.path("acl").asBoolean(),
                     label.path("plain-api").asBoolean(),
                     label.path("offline").asBoolean(),
+                    label.has("allow") ? list(label, "allow", String[].class) : unstated,
                     label.path("connect").asBoolean(),
                     label.has("vault"),
                     label.path("vault").asText(Versions.DEFAULT_VAULT),

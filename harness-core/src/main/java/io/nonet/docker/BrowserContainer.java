@@ -14,6 +14,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Listening;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.channels.Channels;
@@ -150,7 +151,9 @@ public final class BrowserContainer implements AutoCloseable {
                 .getId();
         Pipe pipe = Pipe.open();
         GatewayTunnel tunnel = new GatewayTunnel(
-                "port " + port, Channels.newOutputStream(pipe.sink()), () -> new Socket(LOOPBACK, port));
+                "port " + port,
+                Channels.newOutputStream(pipe.sink()),
+                () -> new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port));
         docker.execStartCmd(exec).withStdIn(tunnel.input(pipe)).exec(new ResultCallback.Adapter<Frame>() {
             @Override
             public void onNext(Frame frame) {

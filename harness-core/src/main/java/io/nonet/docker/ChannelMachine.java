@@ -104,11 +104,6 @@ record ChannelMachine(Machine plain, CommandChannel channel) implements Machine 
     }
 
     @Override
-    public URI toxiproxy() {
-        return plain.toxiproxy();
-    }
-
-    @Override
     public void install(Agent agent, String version) {
         plain.install(agent, version);
     }

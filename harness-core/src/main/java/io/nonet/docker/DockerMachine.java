@@ -85,11 +85,6 @@ record DockerMachine(
         return url("https", Port.VAULT_HTTPS);
     }
 
-    @Override
-    public URI toxiproxy() {
-        return url("http", Port.TOXIPROXY_CONTROL);
-    }
-
     private URI url(String scheme, Port port) {
         int published = requireNonNull(ports.get())
                 .getOrDefault(port.number(), reserved.find(node, port.number()).orElse(CLOSED_PORT));

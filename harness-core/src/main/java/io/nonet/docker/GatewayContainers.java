@@ -25,6 +25,7 @@ import io.nonet.docker.internal.Removal;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Egress;
 import io.nonet.topology.internal.Links;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -57,9 +58,6 @@ record GatewayContainers(DockerClient docker, Topology topology) {
 
     /** A node loads this file at each start of its service {@code link}. */
     private static final String RULES = "/etc/nonet/link/rules.nft";
-
-    /** Its set {@code nodes} has the addresses to which an offline node may connect. */
-    private static final String TABLE = "inet nonet_offline";
 
     private static final String MARK = " # exposed";
 
@@ -190,9 +188,9 @@ record GatewayContainers(DockerClient docker, Topology topology) {
         };
     }
 
-    /** Lets the nodes of an offline cluster connect to the gateways that exist, and to no former ones. */
+    /** Lets the nodes connect to the gateways that exist, and to no former ones. */
     private void admit() {
-        if (!topology.offline()) {
+        if (!Egress.isFiltered(topology)) {
             return;
         }
         ClusterResources resources = ClusterResources.find(docker, topology.name());
@@ -209,10 +207,10 @@ record GatewayContainers(DockerClient docker, Topology topology) {
         });
     }
 
-    /** The same files, in which new rules of an offline node admit the cluster's gateways. Asks the engine only if there are such rules. */
+    /** The same files, in which new rules of a node admit the cluster's gateways. Asks the engine only if there are such rules. */
     static List<MachineFile> admitting(DockerClient docker, Supplier<String> cluster, List<MachineFile> files) {
         return files.stream()
-                .map(file -> file.path().equals(RULES) && file.content().contains(TABLE)
+                .map(file -> file.path().equals(RULES) && file.content().contains(Egress.TABLE)
                         ? new MachineFile(
                                 RULES,
                                 file.content() + admissions(ClusterResources.find(docker, cluster.get())),
@@ -223,7 +221,7 @@ record GatewayContainers(DockerClient docker, Topology topology) {
 
     private static String admissions(ClusterResources resources) {
         return gateways(resources)
-                .map(gateway -> "add element " + TABLE + " nodes { "
+                .map(gateway -> "add element " + Egress.TABLE + " nodes { "
                         + gateway.getLabels().get(Labels.GATEWAY) + " }" + MARK + "\n")
                 .collect(Collectors.joining());
     }

@@ -18,6 +18,7 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.internal.AgentProfiles;
+import io.nonet.topology.internal.Allowed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
@@ -61,7 +62,8 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
                 .plainApi(inFile.plainApi() || annotation.plainApi())
                 .connect(inFile.connect() || annotation.connect())
                 .vault(inFile.vault() || annotation.vault())
-                .offline(inFile.offline() || annotation.offline());
+                .offline(inFile.offline() || annotation.offline())
+                .allow(annotation.allow());
         Topology topology =
                 (annotation.layout().isEmpty() ? builder : builder.layout(Layout.of(annotation.layout()))).build();
         topology = annotation.consul().isEmpty() ? topology : topology.withVersion(Agent.CONSUL, annotation.consul());
@@ -223,6 +225,7 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         if (topology.offline() && !found.offline()) {
             differences.add("it is not offline");
         }
+        Allowed.lacking(topology.allow(), found.allow()).forEach(host -> differences.add("it does not allow " + host));
         for (Agent agent : Agent.values()) {
             if (!acceptsVersions(agent, found)) {
                 compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));

@@ -9,6 +9,7 @@ import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Verdict;
@@ -91,6 +92,7 @@ final class ClusterReset {
                         .atMost(cluster.readiness().withSlack(LIMIT))
                         .until(this::removeLeftovers);
             }
+            RefusedCalls.forget(cluster);
             Duration left = LIMIT.minus(cluster.timeline().since(start));
             cluster.readiness().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             // The readiness check itself writes a key.

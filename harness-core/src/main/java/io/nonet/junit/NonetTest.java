@@ -61,6 +61,12 @@ public @interface NonetTest {
      */
     boolean offline() default false;
 
+    /**
+     * The hosts outside the cluster that its tasks may reach, besides those of the topology: names, IPv4 addresses and networks, or {@code
+     * all}. By default they reach none. A running cluster that does not allow them is refused.
+     */
+    String[] allow() default {};
+
     /** The version of Consul, such as {@code 1.15.4}; empty for the topology's. */
     String consul() default "";
 

@@ -9,6 +9,7 @@ import io.nonet.cluster.Keep;
 import io.nonet.cluster.LaunchFailure;
 import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFolder;
@@ -112,7 +113,7 @@ final class TestRun implements LaunchFailure {
             hasEvidence = true;
             folder().keep();
             Evidence known = atFailure;
-            (known == null ? Evidence.of(source) : known).save(folder());
+            (known == null ? readEvidence(source) : known).save(folder());
         }
     }
 
@@ -126,7 +127,7 @@ final class TestRun implements LaunchFailure {
             return;
         }
         try {
-            Evidence evidence = Evidence.of(cluster());
+            Evidence evidence = readEvidence(cluster());
             if (atFailure == null) {
                 atFailure = evidence;
             }
@@ -137,6 +138,11 @@ final class TestRun implements LaunchFailure {
             // It must not hide the test's own.
             summaries.put(failure, "Cannot read the state of the cluster: " + e);
         }
+    }
+
+    private static Evidence readEvidence(Cluster cluster) {
+        RefusedCalls refused = RefusedCalls.read(cluster);
+        return Evidence.of(cluster, refused.isEmpty() ? List.of() : List.of(refused.words(cluster.topology())));
     }
 
     /** To follow a failure in the log; empty if the cluster was not read. */

@@ -122,7 +122,7 @@ class EvidenceTest {
     void namesWhatItCannotRead(@TempDir Path folder) {
         record Off(NodeSpec node) implements PartialMachine {}
 
-        assertThat(Evidence.of(StandingCluster.of(folder, Off::new)).summary())
+        assertThat(Evidence.of(StandingCluster.of(folder, Off::new), List.of()).summary())
                 .anyMatch(line -> line.startsWith("- Nomad has no leader: nomad-server-0 does not respond"))
                 .anyMatch(line -> line.startsWith("- Could not read "))
                 .noneMatch(line -> line.contains("Nothing is amiss") || line.contains("no allocations"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.VersionNumber;
 import java.io.ByteArrayOutputStream;
@@ -78,6 +79,17 @@ class SnapshotFileTest {
     @Test
     void refusesAStateWithAnotherChecksum() {
         assertThatThrownBy(() -> read(archive("state", "other"))).isInstanceOf(TopologyException.class);
+    }
+
+    @Test
+    void aNewClusterTakesOneOnlyIfItsAgentsCannotGetOut() throws Exception {
+        Files.write(folder.resolve("consul.snap"), archive(CONSUL));
+
+        Snapshots.requireRestorable(folder, Topology.nineNodes());
+        assertThatThrownBy(() -> Snapshots.requireRestorable(
+                        folder, Topology.builder().allow("db").build()))
+                .isInstanceOf(TopologyException.class)
+                .hasMessageContaining("--offline");
     }
 
     private SnapshotFile read(byte[] content) throws IOException {

@@ -103,6 +103,17 @@ class ClusterRequestTest {
     }
 
     @Test
+    void aTestThatAllowsAHostRefusesARunningClusterThatDoesNot() {
+        @NonetTest(allow = "db.example.com")
+        class Calling {}
+        ClusterRequest request = ClusterRequest.of(Calling.class, Calling.class.getAnnotation(NonetTest.class));
+
+        assertThat(request.differences(USUAL)).singleElement().asString().contains("db.example.com");
+        assertThat(request.differences(USUAL.toBuilder().allow("all").build())).isEmpty();
+        assertThat(request.sharingKey()).isNotEqualTo(USUAL.withName("any"));
+    }
+
+    @Test
     void hasNineNodesWithoutAFile() {
         assertThat(ClusterRequest.topology(ClusterRequestTest.class, "", "")).isEqualTo(Topology.nineNodes());
     }

@@ -55,7 +55,7 @@ public record Subnet(int network, int prefixLength) {
         return format(network + host);
     }
 
-    /** The first address, through which nodes reach the host and the internet. */
+    /** The first address, through which nodes reach what is outside. */
     public String gateway() {
         return address(1);
     }

@@ -3,6 +3,7 @@ package io.nonet.topology;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.internal.AgentProfiles;
+import io.nonet.topology.internal.Allowed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * @param acl whether Consul and Nomad deny everything that no token allows
  * @param plainApi whether tasks can also call the agents in plain HTTP
  * @param offline whether the nodes and their tasks reach nothing but each other
+ * @param allow the hosts outside that tasks may reach, or {@code all}; see {@link TopologyBuilder#allow}. Empty if it is offline
  * @param connect whether Consul's service mesh is on
  * @param vault whether it has a Vault server, from which tasks get tokens
  * @param vaultVersion the version of that server, if it has or gets one
@@ -55,6 +57,7 @@ public record Topology(
         boolean acl,
         boolean plainApi,
         boolean offline,
+        List<String> allow,
         boolean connect,
         boolean vault,
         String vaultVersion,
@@ -101,86 +104,13 @@ public record Topology(
         configuration = List.copyOf(configuration);
         nodeVersions = List.copyOf(nodeVersions);
         requireExistingNodes(nodeVersions, nodes);
+        allow = Allowed.of(allow);
+        allow = offline ? List.of() : allow;
         Versions.requireVersion("vault", vaultVersion);
         if (connect && nodes.stream().noneMatch(node -> node.runs(Agent.CONSUL))) {
             throw new TopologyException("connect", "a cluster with Consul", "none")
                     .saying("Connect is a part of Consul, which this cluster leaves out. Remove one of both.");
         }
-    }
-
-    /** A topology whose agents have Nonet's own behaviour. */
-    public Topology(
-            String name,
-            String datacenter,
-            String region,
-            Optional<Subnet> subnet,
-            List<NodeSpec> nodes,
-            Versions versions,
-            int raftMultiplier,
-            Set<Driver> drivers,
-            List<ConfigurationFile> configuration,
-            List<NodeVersion> nodeVersions,
-            boolean acl,
-            boolean plainApi,
-            boolean offline,
-            boolean connect,
-            boolean vault,
-            String vaultVersion,
-            boolean clientDisks,
-            List<List<NodeSpec>> earlierNodes) {
-        this(
-                name,
-                datacenter,
-                region,
-                subnet,
-                nodes,
-                versions,
-                raftMultiplier,
-                drivers,
-                configuration,
-                nodeVersions,
-                acl,
-                plainApi,
-                offline,
-                connect,
-                vault,
-                vaultVersion,
-                clientDisks,
-                earlierNodes,
-                Optional.empty());
-    }
-
-    /** A topology that has no ACLs, plain API, Connect or Vault, and is not offline. */
-    public Topology(
-            String name,
-            String datacenter,
-            String region,
-            Optional<Subnet> subnet,
-            List<NodeSpec> nodes,
-            Versions versions,
-            int raftMultiplier,
-            Set<Driver> drivers,
-            List<ConfigurationFile> configuration,
-            List<NodeVersion> nodeVersions) {
-        this(
-                name,
-                datacenter,
-                region,
-                subnet,
-                nodes,
-                versions,
-                raftMultiplier,
-                drivers,
-                configuration,
-                nodeVersions,
-                false,
-                false,
-                false,
-                false,
-                false,
-                Versions.DEFAULT_VAULT,
-                false,
-                List.of());
     }
 
     /** A topology with the same versions on all nodes and no configuration files of your own. */
@@ -193,7 +123,27 @@ public record Topology(
             Versions versions,
             int raftMultiplier,
             Set<Driver> drivers) {
-        this(name, datacenter, region, subnet, nodes, versions, raftMultiplier, drivers, List.of(), List.of());
+        this(
+                name,
+                datacenter,
+                region,
+                subnet,
+                nodes,
+                versions,
+                raftMultiplier,
+                drivers,
+                List.of(),
+                List.of(),
+                false,
+                false,
+                false,
+                List.of(),
+                false,
+                false,
+                Versions.DEFAULT_VAULT,
+                false,
+                List.of(),
+                Optional.empty());
     }
 
     /** The default cluster, {@code nonet}: three Consul servers, three Nomad servers, three Nomad clients with all drivers. */
@@ -322,6 +272,7 @@ public record Topology(
                 acl,
                 plainApi,
                 offline,
+                allow,
                 connect,
                 vault,
                 vaultVersion,

@@ -3,6 +3,7 @@ package io.nonet.topology;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.internal.AgentProfiles;
+import io.nonet.topology.internal.Allowed;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.DerivedCluster;
 import io.nonet.topology.internal.Remarks;
@@ -41,6 +42,7 @@ public final class TopologyBuilder {
     private boolean acl;
     private boolean plainApi;
     private boolean offline;
+    private final List<String> allow = new ArrayList<>();
     private boolean connect;
     private boolean vault;
     private boolean clientDisks;
@@ -80,6 +82,7 @@ public final class TopologyBuilder {
         acl = topology.acl();
         plainApi = topology.plainApi();
         offline = topology.offline();
+        allow.addAll(topology.allow());
         connect = topology.connect();
         vault = topology.vault();
         clientDisks = topology.clientDisks();
@@ -214,6 +217,17 @@ public final class TopologyBuilder {
         return this;
     }
 
+    /**
+     * Lets tasks reach these hosts, besides their cluster. Each is an IPv4 address, a network such as {@code 192.0.2.0/24}, or a name, which
+     * covers the names below it. {@code all} allows every host. It has no effect on a cluster that is {@linkplain #offline offline}.
+     *
+     * @throws TopologyException if one is none of these
+     */
+    public TopologyBuilder allow(String... hosts) {
+        allow.addAll(Allowed.of(List.of(hosts)));
+        return this;
+    }
+
     /** Whether Consul's service mesh is on, so that jobs can have sidecars and gateways. Needs Consul. */
     public TopologyBuilder connect(boolean value) {
         connect = value;
@@ -333,6 +347,7 @@ public final class TopologyBuilder {
                 acl,
                 plainApi,
                 offline,
+                allow,
                 connect,
                 vault,
                 vaultVersion,

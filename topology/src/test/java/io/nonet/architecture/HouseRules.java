@@ -101,7 +101,7 @@ public final class HouseRules {
             // The folder of a cluster.
             "ClusterDirectory|IgnoredFolder|LocalState|OperatorKey|SshAccess|HoldTunnelsCommand|DashboardServer",
             // The cache, and the state of droplets.
-            "UnfinishedFile|AgentBinaries|HashicorpReleases|MachineImage|UploadedPrograms|Budget|Journal",
+            "UnfinishedFile|AgentBinaries|HashicorpReleases|MachineImage|UploadedPrograms|Budget|Journal|Reaper(Folder|Process)?",
             // Temporary files.
             "TemporaryFolder|ErrorReporter|UserCheck|OpenTestReport|ModuleExcerpt|SoundJob");
 

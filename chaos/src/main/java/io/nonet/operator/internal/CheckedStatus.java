@@ -1,6 +1,7 @@
 package io.nonet.operator.internal;
 
 import io.nonet.cluster.Votes;
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param vault empty if the cluster has none, or its machine is down
  * @param voters see {@link Votes#voters}
  * @param warnings about active faults that no longer hold
+ * @param refused the calls to the outside that the clients have refused
  */
 public record CheckedStatus(
         Topology topology,
@@ -28,7 +30,8 @@ public record CheckedStatus(
         Optional<Instant> expires,
         Optional<AgentStatus> vault,
         Map<Agent, List<String>> voters,
-        List<String> warnings) {
+        List<String> warnings,
+        RefusedCalls refused) {
     /** The status of an agent or a machine that does not answer. */
     public static final String SILENT = "no answer";
     /** The status of an agent about which no server tells. */

@@ -3,6 +3,7 @@ package io.nonet.operator.internal;
 import static io.nonet.operator.internal.CheckedStatus.SILENT;
 import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
+import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.Chaos;
 import io.nonet.cluster.AgentSystem;
@@ -15,6 +16,7 @@ import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.cluster.Votes;
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
 import io.nonet.operator.internal.CheckedStatus.NodeStatus;
 import io.nonet.topology.Agent;
@@ -26,6 +28,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Finds out the status of a cluster, of which machines may be off or gone. */
 public final class StatusCheck {
@@ -75,10 +78,13 @@ public final class StatusCheck {
         List<NodeStatus> nodes = new ArrayList<>();
         Map<Agent, Votes> votes = new EnumMap<>(Agent.class);
         List<AgentStatus> vault = new ArrayList<>();
+        AtomicReference<RefusedCalls> refused = new AtomicReference<>(RefusedCalls.NONE);
         // At the same time, since each waits for the agents that are slow.
         Parallel.run(List.of(
                 () -> nodes.addAll(nodes(up, hasCertificate)),
                 () -> votes.putAll(asksAgents ? votes() : Map.of()),
+                () -> refused.set(RefusedCalls.read(
+                        cluster.topology(), up.stream().map(cluster::machine).toList())),
                 () -> vault(up, hasCertificate).ifPresent(vault::add)));
 
         if (up.isEmpty()
@@ -106,7 +112,8 @@ public final class StatusCheck {
                 lease.map(Lease::expires),
                 vault.stream().findFirst(),
                 voters,
-                asksAgents ? faults.warnings() : List.of());
+                asksAgents ? faults.warnings() : List.of(),
+                requireNonNull(refused.get()));
     }
 
     /** The status of a cluster that has just become ready, so all its machines are up, and all its servers vote. */
@@ -125,7 +132,8 @@ public final class StatusCheck {
                 Optional.of(expires),
                 vault(all, true),
                 voters,
-                List.of());
+                List.of(),
+                RefusedCalls.NONE);
     }
 
     /** Without the operator's certificate no agent answers. */

@@ -132,7 +132,7 @@ public final class UpCommand extends CliCommand {
                         "--name --layout --like --like-var --consul --nomad --dashboard --dry-run --help")
                 .add(
                         "The cluster",
-                        "--config --no-config --consul-config --nomad-config --binaries --no-consul --acl --connect --vault --plain-api --offline --client-disks")
+                        "--config --no-config --consul-config --nomad-config --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
                 .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                 .add("The launch and its output", "--wait --keep --json --debug")
                 .arrangeOptions(line);

@@ -84,7 +84,9 @@ public final class SnapshotCommand extends CliCommand {
                         "With files: a copy of the folder keystore of a Nomad server, without which its variables are lost.")
         private @Nullable Path keystore;
 
-        @Option(names = "--start-jobs", description = "Run the jobs of a snapshot that another cluster made.")
+        @Option(
+                names = "--start-jobs",
+                description = "Run the jobs of a snapshot that another cluster made. This cluster must be offline.")
         private boolean startJobs;
 
         @Override

@@ -305,7 +305,7 @@ public final class ReportCommand extends CliCommand {
             }
             for (SummaryFile file : SummaryFile.OF_RUNS) {
                 if (!OutputFile.isFreeForDefault(file.in(runs), file.format())) {
-                    throw wrong("FOLDER: " + new ForeignFileException(file.in(runs)).getMessage());
+                    throw wrong("FOLDER: " + ForeignFileException.words(file.in(runs)));
                 }
             }
             Path page = RunIndex.writeReports(runs, "all runs in " + folder, runFiles)

@@ -225,7 +225,7 @@ public final class ScenarioCommand extends CliCommand {
                     .add("For upgrades and drills", "--from --to --system --mistake")
                     .add(
                             "The cluster",
-                            "--like --like-var --layout --config --no-config --cluster --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --offline --client-disks")
+                            "--like --like-var --layout --config --no-config --cluster --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
                     .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                     .add(
                             "For the scenario own-job",
@@ -279,10 +279,10 @@ public final class ScenarioCommand extends CliCommand {
             Optional<String> cluster = settings.cluster();
             Map<String, Topology> topologies = new HashMap<>();
             if (cluster.isPresent()) {
-                options.choice().requireAtMostOfflineWith("--cluster");
+                options.choice().requireAtMostEgressWith("--cluster");
                 jobCluster.requireNoOptions("with --cluster");
                 Topology found = context.open(cluster.get()).topology();
-                options.choice().requireOffline(found);
+                options.choice().requireEgress(found);
                 chosen.forEach(scenario -> scenario.requireFit(found));
                 chosen.forEach(scenario -> topologies.put(scenario.name(), found));
                 warn(Release.warnings(found));

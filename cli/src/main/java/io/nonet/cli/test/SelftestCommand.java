@@ -60,8 +60,8 @@ public final class SelftestCommand extends CliCommand {
     @Override
     protected void arrangeHelp(CommandLine line) {
         CommandSpec spec = line.getCommandSpec();
-        for (String name :
-                "--like --like-var --layout --no-consul --acl --plain-api --offline --client-disks".split(" ", -1)) {
+        for (String name : "--like --like-var --layout --no-consul --acl --plain-api --allow --offline --client-disks"
+                .split(" ", -1)) {
             OptionSpec refused = requireNonNull(spec.findOption(name), name);
             spec.remove(refused).addOption(refused.toBuilder().hidden(true).build());
         }

@@ -150,7 +150,7 @@ public final class TortureCommand extends ClusterCommand {
                 .add("Repeating a run", "--seed --save --schedule --shrink")
                 .add(
                         "The cluster",
-                        "--name --like --like-var --layout --config --no-config --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --offline --client-disks")
+                        "--name --like --like-var --layout --config --no-config --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
                 .arrangeOptions(line);
     }
 

@@ -103,6 +103,8 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
     private List<Step> afterDoubt() {
         if (found(FindingType.WORK_TOO_SHORT)) {
             return List.of(new Step("if the work is always this short, only run it", typed.onlyStarting()));
+        } else if (found(FindingType.REFUSED_CALL)) {
+            return List.of(new Step("point the job at a service in the cluster, or add --allow HOST to", typed));
         } else if (found(FindingType.MISSING_SERVICE)) {
             return List.of(new Step("add the file of the job that has the missing service to those of", typed));
         } else if (found(FindingType.CLUSTER_TROUBLE) && !typed.settings().has(ClusterChoice.CLUSTER)) {

@@ -98,7 +98,7 @@ public final class RehearseCommand extends CliCommand {
                 .add("Images", "--registry-login --registry-mirror --proxy")
                 .add(
                         "The cluster",
-                        "--layout --config --no-config --binaries --no-consul --acl --plain-api --offline --client-disks")
+                        "--layout --config --no-config --binaries --no-consul --acl --plain-api --allow --offline --client-disks")
                 .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                 .add("The run and its output", "--seed --json --sarif --junit --markdown --verbose --debug")
                 .arrangeOptions(line);
@@ -117,9 +117,7 @@ public final class RehearseCommand extends CliCommand {
         Settings given = options.settings()
                 .without(ChangeRequest.KEYS)
                 .without(cloud.isChosen() ? List.of(TopologyKeys.BINARIES) : List.of());
-        if (cloud.isChosen()) {
-            warn(List.of("droplets are not offline, so your jobs can reach the internet"));
-        } else if (options.settings().has(ChangeRequest.SNAPSHOT)) {
+        if (!cloud.isChosen() && options.settings().has(ChangeRequest.SNAPSHOT)) {
             // Its state may name the real cluster's peers and Vault.
             given = given.with(TopologyKeys.OFFLINE, "true");
         }

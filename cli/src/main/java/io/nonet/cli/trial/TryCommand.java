@@ -130,7 +130,7 @@ public final class TryCommand extends CliCommand {
                 .add("Images", "--registry-login --registry-mirror --proxy")
                 .add(
                         "The cluster",
-                        "--like --like-var --layout --config --no-config --save-topology --cluster --consul --nomad --binaries --no-consul --acl --plain-api --offline --client-disks")
+                        "--like --like-var --layout --config --no-config --save-topology --cluster --consul --nomad --binaries --no-consul --acl --plain-api --allow --offline --client-disks")
                 .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                 .add(
                         "The run and its output",

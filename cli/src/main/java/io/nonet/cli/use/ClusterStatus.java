@@ -20,6 +20,7 @@ import io.nonet.operator.internal.StatusCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Egress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +109,15 @@ public record ClusterStatus(CheckedStatus status) {
         }
         if (topology().offline()) {
             lines.add("Offline: the nodes and their tasks reach only each other.");
+        } else if (!topology().allow().isEmpty()) {
+            lines.add(
+                    Egress.isFiltered(topology())
+                            ? "Tasks may also reach "
+                                    + String.join(", ", topology().allow()) + "."
+                            : "Tasks may reach every host.");
+        }
+        if (!status.refused().isEmpty()) {
+            lines.add(status.refused().words(topology()));
         }
         if (topology().connect()) {
             lines.add("Connect is on: jobs can have sidecars and gateways.");
@@ -151,6 +161,7 @@ public record ClusterStatus(CheckedStatus status) {
      *  "voters": {"consul": ["consul-0", …], "nomad": [] if unknown}, "warnings": [],
      *  "versions": {"consul": "1.14.3", "nomad": "1.4.3, nomad-server=1.6.1"},
      *  "acl": false, "plainApi": false, "offline": false, "datacenters": {"dc1": ["consul-0", …]},
+     *  "allow": ["192.0.2.0/24"], "refused": ["api.example.com:443"],
      *  "connect": false, "vault": {"node": "nomad-server-0", "version": "1.13.2", "status": "active", "url": "https://…"} or null,
      *  "nodes": [{"name": "consul-0", "role": "consul-server", "runs": ["consul-server"], "address": "10.83.7.11", "up": true,
      *             "consul": {"url": "https://127.0.0.1:32801", "leader": true, "status": "alive"},
@@ -166,6 +177,8 @@ public record ClusterStatus(CheckedStatus status) {
         json.put("acl", topology().acl())
                 .put("plainApi", topology().plainApi())
                 .put("offline", topology().offline());
+        topology().allow().forEach(json.putArray("allow")::add);
+        status.refused().destinations().forEach(json.putArray("refused")::add);
         json.put("connect", topology().connect()).putNull("vault");
         topology().vaultNode().ifPresent(node -> json.putObject("vault")
                 .put("node", node.name())

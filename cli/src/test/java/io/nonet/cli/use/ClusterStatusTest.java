@@ -3,6 +3,7 @@ package io.nonet.cli.use;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
 import io.nonet.operator.internal.CheckedStatus.NodeStatus;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClusterStatusTest {
+    private static final RefusedCalls REFUSED = new RefusedCalls(List.of("api.example.com:443"));
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     @Test
@@ -31,6 +33,7 @@ class ClusterStatusTest {
                         "",
                         "Consul's voters: consul-0, consul-1; without a vote: consul-2.",
                         "The agents listen on https://127.0.0.1:PORT, and require the operator's certificate.",
+                        REFUSED.words(Topology.nineNodes()),
                         "Versions: Consul 1.14.3 and Nomad 1.6.3, nomad-client-0=1.5.6.",
                         "Cluster x is ready; it expires in 1 h 0 min.");
     }
@@ -49,6 +52,7 @@ class ClusterStatusTest {
         JsonNode json = status(List.of("p")).json();
 
         assertThat(json.path("cluster").asText()).isEqualTo("x");
+        assertThat(json.path("refused").path(0).asText()).isEqualTo("api.example.com:443");
         assertThat(json.path("ready").asBoolean()).isFalse();
         assertThat(json.path("problems").path(0).asText()).isEqualTo("p");
         assertThat(json.path("expires").asText()).isEqualTo("2030-01-01T01:00:00Z");
@@ -91,7 +95,8 @@ class ClusterStatusTest {
                 Optional.of(NOW.plusSeconds(3600)),
                 Optional.empty(),
                 Map.of(Agent.CONSUL, List.of("consul-0", "consul-1")),
-                List.of()));
+                List.of(),
+                REFUSED));
     }
 
     private static AgentStatus agent(int port, boolean leader, String status) {

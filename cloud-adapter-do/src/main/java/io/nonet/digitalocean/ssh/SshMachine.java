@@ -99,11 +99,6 @@ public record SshMachine(
     }
 
     @Override
-    public URI toxiproxy() {
-        return URI.create("http://127.0.0.1:" + forward(LOOPBACK, Port.TOXIPROXY_CONTROL.number()));
-    }
-
-    @Override
     public Optional<InetSocketAddress> loopback(int port) {
         return Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), forward(LOOPBACK, port)));
     }

@@ -10,7 +10,9 @@ folder=$(mktemp -d /var/tmp/nonet.XXXXXX)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 cat >hashicorp.asc
-get() { curl -fsSL --retry 3 --connect-timeout 10 --max-time 240 -o "$2" "$1" || { echo "$1 cannot be downloaded" | sed 's|//[^/]*@|//|' >&2; exit 1; }; }
+# On a node that runs already, the packet filter lets out only what runs behind $FETCH.
+[ ! -e /etc/nonet/machine.env ] || . /etc/nonet/machine.env
+get() { ${FETCH:-} curl -fsSL --retry 3 --connect-timeout 10 --max-time 240 -o "$2" "$1" || { echo "$1 cannot be downloaded" | sed 's|//[^/]*@|//|' >&2; exit 1; }; }
 check() {
     awk -v file="$1" '$2 == file || $2 == "*" file' "$2" >wanted
     [ -s wanted ] || { echo "$2 has no checksum of $1" >&2; exit 1; }

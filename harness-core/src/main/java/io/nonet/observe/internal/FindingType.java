@@ -288,6 +288,11 @@ public enum FindingType {
             "The job looks up a service that none of the tried jobs provides.",
             "Try it together with the job that does. If it works without that service, show that with a"
                     + " `--request` or a `--check`."),
+    REFUSED_CALL(
+            Gravity.DOUBT,
+            Accept.YES,
+            "The job failed after Nonet had refused a call to a host outside the cluster, so it may only lack that host.",
+            "Point the job at a service in the cluster. If it may call that host, add `--allow HOST`."),
     NOT_SHOWN(
             Gravity.DOUBT,
             Accept.YES,

@@ -219,9 +219,13 @@ public final class OutputFile {
         private static final long serialVersionUID = 1L;
 
         public ForeignFileException(Path file) {
-            super(
-                    file
-                            + " was not written by Nonet, or was edited since, so it stays as it is. Choose another place, or remove it");
+            super(words(file));
+        }
+
+        /** Its message. */
+        public static String words(Path file) {
+            return file
+                    + " was not written by Nonet, or was edited since, so it stays as it is. Choose another place, or remove it";
         }
     }
 }

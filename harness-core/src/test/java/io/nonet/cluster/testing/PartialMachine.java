@@ -27,11 +27,6 @@ public interface PartialMachine extends Machine {
     }
 
     @Override
-    default URI toxiproxy() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     default boolean isUp() {
         return true;
     }

@@ -164,6 +164,7 @@ public final class TopologyFile {
         keys.put("acl", yaml.truth(builder::acl));
         keys.put("plain-api", yaml.truth(builder::plainApi));
         keys.put("offline", yaml.truth(builder::offline));
+        keys.put("allow", yaml.oneOrList(yaml.text(builder::allow), yaml.text(builder::allow)));
         keys.put("connect", yaml.truth(builder::connect));
         keys.put("vault", yaml.truth(builder::vault));
         keys.put("client-disks", yaml.truth(builder::clientDisks));

@@ -87,6 +87,9 @@ final class TopologyWriter {
         flag(0, "acl", topology.acl());
         flag(0, "plain-api", topology.plainApi());
         flag(0, "offline", topology.offline());
+        if (!topology.allow().isEmpty()) {
+            line(0, "allow", list(topology.allow().stream()));
+        }
         flag(0, "connect", topology.connect());
         flag(0, "vault", topology.vault());
         flag(0, "client-disks", topology.clientDisks());

@@ -24,7 +24,7 @@ public final class Components {
             new DockerEngine(),
             new Resolver(),
             new PlainApi(),
-            new Offline(),
+            new Egress(),
             new Connect(),
             new VaultServer(),
             new VaultAccess(),

@@ -65,11 +65,13 @@ final class Resolver implements Component {
                 nft -f /etc/nonet/dns.nft && /usr/local/lib/nonet/use-resolver %s || exit 1
                 # The host's engine may pass queries on to this address, from inside the node. They must not come back here.
                 ! grep -q 'ExtServers.*[[ ]%s[] ]' /etc/nonet/resolv.conf || nft insert rule ip nonet_dns from_node ip daddr %<s th dport 53 return
+                %s
                 exec dnsmasq --keep-in-foreground --log-facility=- --conf-file=/dev/null --pid-file= --user=nobody --no-hosts \\
                     --cache-size=0 --bind-interfaces --listen-address=%s --port=%d %s %s
                 """.formatted(
                         ENGINE_GATEWAY,
                         DOCKER_HOST,
+                        files.topology.offline() || !Egress.isFiltered(files.topology) ? "" : Egress.FIND_NAME_SERVERS,
                         files.address(),
                         PORT,
                         otherNames(files),
@@ -97,7 +99,10 @@ final class Resolver implements Component {
     /** The options for names outside of those. Offline, only those of the nodes exist. */
     private static String otherNames(NodeFiles files) {
         if (!files.topology.offline()) {
-            return "--resolv-file=/etc/nonet/resolv.conf";
+            // The log tells the names of the addresses that the packet filter has refused.
+            return Allowed.names(files.topology.allow()).stream()
+                    .map(name -> " '--nftset=/" + name + "/4#" + Egress.TABLE.replace(' ', '#') + "#allowed'")
+                    .collect(Collectors.joining("", "--resolv-file=/etc/nonet/resolv.conf --log-queries=extra", ""));
         }
         return files.topology.nodes().stream()
                 .map(node -> " --host-record=" + node.name() + "," + files.addresses.of(node))

@@ -92,6 +92,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
                 topology.acl(),
                 topology.plainApi(),
                 topology.offline(),
+                topology.allow(),
                 topology.connect(),
                 topology.vault(),
                 topology.vaultVersion(),

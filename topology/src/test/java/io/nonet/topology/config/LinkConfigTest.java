@@ -72,7 +72,6 @@ class LinkConfigTest {
     void aNodeWithoutLinksHasAnEmptyMap() {
         assertThat(TestingNodes.files(Topology.of(Layout.SINGLE), "node-0").packetFilter())
                 .contains("type ipv4_addr . inet_service : inet_service\n  }\n")
-                .doesNotContain("elements")
                 .contains("8501 : 20000");
     }
 }

@@ -99,8 +99,8 @@ class MachineFilesTest {
 
     @Test
     void environmentHasVersionsAndServers() {
-        assertThat(environment(NINE, "consul-0")).isEqualTo("NODE=consul-0\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\n");
-        assertThat(environment(NINE, "nomad-server-0")).endsWith("CONSUL_VERSION=1.14.3\nNOMAD_VERSION=1.6.3\n");
+        assertThat(environment(NINE, "consul-0")).startsWith("NODE=consul-0\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\n");
+        assertThat(environment(NINE, "nomad-server-0")).contains("CONSUL_VERSION=1.14.3\nNOMAD_VERSION=1.6.3\n");
         assertThat(environment(NINE, "nomad-client-0").lines())
                 .contains(
                         "RUNS_TASKS=yes",

@@ -47,6 +47,7 @@ class TopologyWriterTest {
                     .consul(random.nextBoolean())
                     .acl(random.nextBoolean())
                     .offline(random.nextBoolean())
+                    .allow("db.example.com", "192.0.2.0/24")
                     .plainApi(random.nextBoolean())
                     .region("eu")
                     .version(Agent.NOMAD, "pi-98=1.6.1")

@@ -8,6 +8,7 @@ import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.SideContainer;
 import io.nonet.jobs.internal.Resources;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Subnet;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -26,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -33,12 +35,14 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens TCP connections from the host to any address on the cluster's network. Its other end, {@code relay.pl}, runs in a container beside
+ * Opens TCP connections from the host to any address on the cluster's network, and to no other. Its other end, {@code relay.pl}, runs in a container beside
  * the cluster, or on the first node where there are no such containers.
  */
 public final class Relay implements Dialer, AutoCloseable {
     /** The {@link #reason} of a request whose connection was refused, or has broken. */
     public static final String CLOSED = "connection refused or closed";
+
+    private static final String OUTSIDE = "not sent, since the address is outside the cluster";
 
     private static final int FIRST_PORT = 3100;
 
@@ -58,6 +62,9 @@ public final class Relay implements Dialer, AutoCloseable {
     private volatile Optional<NodeSpec> host = Optional.empty();
 
     private final String secret;
+    /** A job may register any address, such as that of a real server. */
+    private Predicate<String> isInCluster = any -> false;
+
     private int port = FIRST_PORT;
     private final AtomicLong failures = new AtomicLong();
 
@@ -89,6 +96,13 @@ public final class Relay implements Dialer, AutoCloseable {
     private static Relay start(Cluster cluster, String name, int port, Runnable stop) {
         Relay relay = new Relay(new InetSocketAddress(0), UUID.randomUUID().toString(), stop);
         relay.port = port;
+        Optional<Subnet> subnet = cluster.topology().subnet();
+        // The gateway is the host.
+        relay.isInCluster = address ->
+                subnet.filter(own -> own.contains(address) && !own.gateway().equals(address))
+                                .isPresent()
+                        || cluster.machines().stream()
+                                .anyMatch(machine -> machine.address().equals(address));
         try {
             relay.open(cluster, name);
             Waiting.await("an answer of Nonet's relay into the cluster")
@@ -173,8 +187,8 @@ public final class Relay implements Dialer, AutoCloseable {
     }
 
     /**
-     * A socket that connects through the relay. That throws a {@link ConnectException} if the other side refuses, a {@link
-     * SocketTimeoutException} if it does not answer within 1.5 s, and a {@link FailedException} if the relay does not work.
+     * A socket that connects through the relay. That throws a {@link ConnectException} if the other side refuses or is outside the cluster, a
+     * {@link SocketTimeoutException} if it does not answer within 1.5 s, and a {@link FailedException} if the relay does not work.
      */
     @Override
     public Socket socket(Duration linger) {
@@ -182,8 +196,11 @@ public final class Relay implements Dialer, AutoCloseable {
             @Override
             public void connect(SocketAddress endpoint, int timeout) throws IOException {
                 InetSocketAddress target = (InetSocketAddress) endpoint;
-                String line = secret + " " + target.getAddress().getHostAddress() + " " + target.getPort() + " "
-                        + linger.toSeconds() + "\n";
+                String to = target.getAddress().getHostAddress();
+                if (!target.getAddress().isLoopbackAddress() && !isInCluster.test(to)) {
+                    throw new ConnectException(OUTSIDE);
+                }
+                String line = secret + " " + to + " " + target.getPort() + " " + linger.toSeconds() + "\n";
                 int usualTimeout = getSoTimeout();
                 boolean wasHeard = false;
                 int answer;
@@ -249,6 +266,10 @@ public final class Relay implements Dialer, AutoCloseable {
         // OkHttp wraps what happens at its time limit.
         if (e instanceof FailedException || e.getCause() instanceof FailedException) {
             return FailedException.WORDS;
+        }
+        if (OUTSIDE.equals(e.getMessage())
+                || (e.getCause() != null && OUTSIDE.equals(e.getCause().getMessage()))) {
+            return OUTSIDE;
         }
         return e instanceof InterruptedIOException ? "timeout" : e instanceof SSLException ? "TLS failed" : CLOSED;
     }

@@ -39,14 +39,14 @@ public record ClusterChoice(
         if (running.isEmpty()) {
             return new ClusterChoice(choice.temporary(Topology.nineNodes().name()), running, false, parallel, fitting);
         }
-        choice.requireAtMostOfflineWith("--cluster");
+        choice.requireAtMostEgressWith("--cluster");
 
         if (parallel.orElse(1) > 1) {
             throw PARALLEL.wrong("expected without --cluster, since it launches its clusters");
         }
         Topology topology = frontend.open(running.get()).topology();
         fitting.requireNoOptions(topology, "with --cluster");
-        choice.requireOffline(topology);
+        choice.requireEgress(topology);
         return new ClusterChoice(topology, running, false, parallel, fitting);
     }
 

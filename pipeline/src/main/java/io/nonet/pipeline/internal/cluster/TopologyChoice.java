@@ -1,6 +1,7 @@
 package io.nonet.pipeline.internal.cluster;
 
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.ACL;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.ALLOW;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.BINARIES;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.CLIENT_DISKS;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONFIG;
@@ -35,6 +36,7 @@ import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.internal.Allowed;
 import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -142,7 +144,7 @@ public final class TopologyChoice {
 
     /** The options that choose nodes and settings, as words of a command line. */
     public List<String> shapeWords() {
-        return wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, CONNECT, CLIENT_DISKS, VAULT);
+        return wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, ALLOW, CONNECT, CLIENT_DISKS, VAULT);
     }
 
     /** Those that choose nodes. */
@@ -183,10 +185,23 @@ public final class TopologyChoice {
                         .isEmpty();
     }
 
-    /** Checks that a running cluster is offline if the command line asks for that. */
-    public void requireOffline(Topology running) {
+    /** Checks that a running cluster is offline, or allows hosts, if the command line asks for that. */
+    public void requireEgress(Topology running) {
         if (offline && !running.offline()) {
             throw OFFLINE.wrong("cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
+        }
+        List<String> lacking = offline ? List.of() : Allowed.lacking(allowed(), running.allow());
+        if (!lacking.isEmpty()) {
+            throw ALLOW.wrong("cluster " + running.name() + " does not allow that; launch one with ./nonet up --allow "
+                    + String.join(" --allow ", lacking));
+        }
+    }
+
+    private List<String> allowed() {
+        try {
+            return Allowed.of(settings.texts(ALLOW));
+        } catch (TopologyException e) {
+            throw ALLOW.wrong("expected " + e.expected() + ", found " + e.found());
         }
     }
 
@@ -200,10 +215,9 @@ public final class TopologyChoice {
         requireNone(shapeWords(), option);
     }
 
-    /** The same, but leaves {@code --offline} to {@link #requireOffline}. */
-    public void requireAtMostOfflineWith(String option) {
-        requireNone(
-                shapeWords().stream().filter(word -> !word.equals("--offline")).toList(), option);
+    /** The same, but leaves {@code --offline} and {@code --allow} to {@link #requireEgress}. */
+    public void requireAtMostEgressWith(String option) {
+        requireNone(wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, CONNECT, CLIENT_DISKS, VAULT), option);
     }
 
     private void requireNone(List<String> shape, String option) {
@@ -496,6 +510,7 @@ public final class TopologyChoice {
                 .acl(needed.acl() || source.acl())
                 .plainApi(needed.plainApi() || source.plainApi())
                 .offline(needed.offline() || source.offline())
+                .allow(source.allow().toArray(String[]::new))
                 .connect(needed.connect() || source.connect())
                 .clientDisks(needed.clientDisks() || source.clientDisks())
                 .vault(needed.vault() || source.vault())
@@ -534,6 +549,7 @@ public final class TopologyChoice {
                 .acl(topology.acl() || settings.isOn(ACL))
                 .plainApi(topology.plainApi() || settings.isOn(PLAIN_API))
                 .offline(topology.offline() || offline)
+                .allow(allowed().toArray(String[]::new))
                 .connect(topology.connect() || settings.isOn(CONNECT))
                 .clientDisks(topology.clientDisks() || settings.isOn(CLIENT_DISKS))
                 .vault(topology.vault() || settings.isOn(VAULT))

@@ -34,8 +34,14 @@ public final class TopologyKeys {
     public static final Key PLAIN_API =
             Key.flag("plain-api", "Let tasks also call Consul on port 8500 and Nomad on port 4646 in plain HTTP.");
 
-    public static final Key OFFLINE =
-            Key.flag("offline", "Let nothing leave the cluster's network, and look up no name outside of it.");
+    public static final Key OFFLINE = Key.flag(
+            "offline",
+            "Let nothing leave the cluster: no download of an image or artifact, no lookup of a name, and nothing of --allow.");
+
+    public static final Key ALLOW = Key.repeated(
+            "allow",
+            "HOST",
+            "Let tasks reach this host, besides their cluster: a name with those below it, an IPv4 address or network, or all. Repeatable.");
 
     public static final Key CONNECT = Key.flag("connect", "Turn on Consul's service mesh, for sidecars and gateways.");
 
@@ -71,6 +77,7 @@ public final class TopologyKeys {
             ACL,
             PLAIN_API,
             OFFLINE,
+            ALLOW,
             CONNECT,
             CLIENT_DISKS,
             VAULT,

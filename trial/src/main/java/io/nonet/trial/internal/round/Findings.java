@@ -4,10 +4,14 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Observation.JobTried.Subject;
+import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -80,5 +84,41 @@ public final class Findings {
     public static String excuse(String trouble, String failures) {
         return "The job may not be to blame: " + trouble
                 + ". Is this computer or its network overloaded? Try again with less running on it.\n" + failures;
+    }
+
+    /** A failure that may not be the job's: inconclusive for this reason, and with only its notes. */
+    public static JobTried inDoubt(JobTried failure, Finding reason) {
+        return changed(failure, reason, true);
+    }
+
+    /** The same result with one more note. */
+    public static JobTried with(JobTried result, Finding note) {
+        return changed(result, note, false);
+    }
+
+    private static JobTried changed(JobTried result, Finding added, boolean inDoubt) {
+        Details details = result.details().orElseThrow();
+        List<Finding> findings = new ArrayList<>(details.findings());
+        findings.removeIf(finding -> inDoubt && !finding.kind().equals(Finding.NOTE));
+        findings.add(added);
+        return new JobTried(
+                result.disturbance(),
+                inDoubt ? Verdict.INCONCLUSIVE : result.verdict(),
+                inDoubt ? added.text() : result.reason(),
+                result.requests(),
+                result.failedRequests(),
+                result.longestSilence(),
+                result.backAfter(),
+                result.leftOver(),
+                inDoubt ? List.of() : result.advice(),
+                Optional.of(new Details(
+                        details.job(),
+                        details.file(),
+                        details.asked(),
+                        details.notChecked(),
+                        findings,
+                        details.singles(),
+                        details.conditions(),
+                        inDoubt ? List.of() : details.claims())));
     }
 }

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.junit.Story;
@@ -56,7 +57,8 @@ final class ClusterTrial {
         this.agenda = agenda;
         this.place = place;
         this.cluster = place.start();
-        this.log = new ResultLog(request, agenda, place, cluster.topology(), mayPutOff, recorder);
+        this.log = new ResultLog(
+                request, agenda, place, cluster.topology(), () -> RefusedCalls.read(cluster), mayPutOff, recorder);
         this.story = new Story(cluster.timeline());
         this.errors = new ClusterErrors(cluster);
         this.load = new JobsUnderLoad(request, agenda, place, cluster, log, errors);

@@ -4,8 +4,6 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
@@ -15,9 +13,9 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Release;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -131,34 +129,12 @@ public final class ControlRun {
             return failure;
         }
         Optional<String> doubt = doubt(failure.disturbance());
-        Details details = failure.details().orElseThrow();
-        List<Finding> findings = new ArrayList<>(details.findings());
-        findings.removeIf(finding -> doubt.isPresent() && !finding.kind().equals(Finding.NOTE));
-        String reason = doubt.map(words -> excuse(words, failure.reason())).orElse(failure.reason());
-        findings.add(
-                doubt.isPresent()
-                        ? FindingType.CONTROL_FAILED.finding(reason)
-                        : FindingType.CONTROL_PASSED.finding("Nonet was never tested with " + versions
+        return doubt.isPresent()
+                ? Findings.inDoubt(failure, FindingType.CONTROL_FAILED.finding(excuse(doubt.get(), failure.reason())))
+                : Findings.with(
+                        failure,
+                        FindingType.CONTROL_PASSED.finding("Nonet was never tested with " + versions
                                 + ", but a sound job of its own survived this."));
-        return new JobTried(
-                failure.disturbance(),
-                doubt.isPresent() ? Verdict.INCONCLUSIVE : Verdict.FAILED,
-                reason,
-                failure.requests(),
-                failure.failedRequests(),
-                failure.longestSilence(),
-                failure.backAfter(),
-                failure.leftOver(),
-                doubt.isPresent() ? List.of() : failure.advice(),
-                Optional.of(new Details(
-                        details.job(),
-                        details.file(),
-                        details.asked(),
-                        details.notChecked(),
-                        findings,
-                        details.singles(),
-                        details.conditions(),
-                        doubt.isPresent() ? List.of() : details.claims())));
     }
 
     /** The same for a job that did not start. */

@@ -144,6 +144,7 @@ final class JobsUnderLoad {
                 }
             });
             clients.keepConnections();
+            log.refused.look();
             disturb.accept(new Rounds(request, setup, place, log, errors));
         } finally {
             CleanUp.run(story, "stop the requests", clients::close);

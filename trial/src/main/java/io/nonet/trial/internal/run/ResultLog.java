@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ final class ResultLog {
     private final String shape;
     private final Optional<String> run;
     final boolean mayPutOff;
+    final RefusedCallWatch refused;
     private final Story story;
     private final UnaryOperator<JobTried> recorder;
     /** The versions on which a failure needs a control; empty if it needs none. */
@@ -47,8 +50,10 @@ final class ResultLog {
             Agenda agenda,
             TrialCluster place,
             Topology topology,
+            Supplier<RefusedCalls> refusedCalls,
             boolean mayPutOff,
             UnaryOperator<JobTried> recorder) {
+        this.refused = new RefusedCallWatch(topology, place.timeline(), refusedCalls);
         this.request = request;
         this.agenda = agenda;
         this.place = place;
@@ -95,6 +100,7 @@ final class ResultLog {
      * @param mayFail which requests to a verdict's job may fail
      */
     void add(List<Disturbance> round, List<JobTried> verdicts, Function<JobTried, String> mayFail) {
+        refused.look();
         Optional<String> trouble = reasonToRepeat(verdicts);
         if (mayPutOff && trouble.isPresent()) {
             round.forEach(one -> putOff(one, trouble.get()));
@@ -183,7 +189,8 @@ final class ResultLog {
 
     private void finish(Disturbance disturbance, List<JobTried> verdicts) {
         agenda.finish(disturbance);
-        for (JobTried result : verdicts) {
+        for (JobTried unjudged : verdicts) {
+            JobTried result = refused.judge(unjudged);
             if (untested.isPresent()
                     && result.verdict() == Verdict.FAILED
                     && !FindingType.hasSafetyViolation(result)
@@ -250,7 +257,11 @@ final class ResultLog {
     }
 
     /** Runs one control for all failures that need it, and records them as they stand then. Returns the ending as it stands. */
-    Optional<Ending> afterControl(TrialJobs jobs, Optional<Ending> ending) {
+    Optional<Ending> afterControl(TrialJobs jobs, Optional<Ending> early) {
+        if (early.isPresent()) {
+            refused.look();
+        }
+        Optional<Ending> ending = early.map(refused::judge);
         boolean didNotStart =
                 ending.filter(own -> own.verdict() == Verdict.FAILED).isPresent();
         if (untested.isEmpty() || (suspected.isEmpty() && !didNotStart)) {
@@ -269,6 +280,7 @@ final class ResultLog {
 
     /** Records the failures that have not had their control, and will have none. */
     void end() {
+        refused.warn();
         untested.ifPresent(versions -> publishSuspected(ControlRun.notRun(versions, "the trial ended before")));
     }
 

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
@@ -105,12 +106,28 @@ class SafetyViolationsTest {
         assertThat(WithoutRound.lostWrites(groups, readings, withCache)).isEmpty();
     }
 
+    @Test
+    void aFailureAfterARefusedCallIsInconclusiveAndAPassStays() {
+        RefusedCalls refused = new RefusedCalls(List.of("db.example.com:5432"));
+        try (TestingCluster agents = new TestingCluster(folder)) {
+            List<JobTried> results = record(agents, refused, LOSS, new ExampleRound(Kind.GRACEFUL).verdict());
+
+            assertThat(results).map(JobTried::verdict).containsExactly(Verdict.INCONCLUSIVE, Verdict.PASSED);
+            assertThat(results.get(0).reason()).contains("--allow db.example.com", "5 lost");
+        }
+    }
+
     private static List<JobTried> record(TestingCluster agents, JobTried... verdicts) {
+        return record(agents, RefusedCalls.NONE, verdicts);
+    }
+
+    private static List<JobTried> record(TestingCluster agents, RefusedCalls refused, JobTried... verdicts) {
         ResultLog log = new ResultLog(
                 new TrialRequest.Builder(List.of(new JobFile("shop.nomad", "job \"shop\" {}"))).build(),
                 new Agenda(ROUND, List.of()),
                 TrialCluster.of(agents.cluster()),
                 agents.cluster().topology(),
+                () -> refused,
                 true,
                 result -> result);
         log.add(ROUND, List.of(verdicts), any -> "none");

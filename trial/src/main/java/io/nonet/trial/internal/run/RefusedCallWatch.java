@@ -1,0 +1,54 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.cluster.internal.egress.RefusedCalls;
+import io.nonet.junit.Story;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Findings;
+import java.util.function.Supplier;
+
+/** Keeps what the clients of a trial's cluster have refused. A job that fails after that may only lack the host that it has called. */
+final class RefusedCallWatch {
+    private final Topology topology;
+    private final Timeline timeline;
+    private final Supplier<RefusedCalls> clients;
+    private RefusedCalls seen = RefusedCalls.NONE;
+
+    RefusedCallWatch(Topology topology, Timeline timeline, Supplier<RefusedCalls> clients) {
+        this.topology = topology;
+        this.timeline = timeline;
+        this.clients = clients;
+    }
+
+    /** Asks the clients now, since the next disturbance may reboot one. */
+    void look() {
+        seen = seen.and(clients.get());
+    }
+
+    /** A result as it stands after the calls that were seen. */
+    JobTried judge(JobTried result) {
+        return seen.isEmpty() || result.verdict() != Verdict.FAILED
+                ? result
+                : Findings.inDoubt(result, FindingType.REFUSED_CALL.finding(doubt(result.reason())));
+    }
+
+    /** The same for jobs that did not get as far as a disturbance. */
+    Ending judge(Ending ending) {
+        return seen.isEmpty() || ending.verdict() != Verdict.FAILED
+                ? ending
+                : new Ending(Verdict.INCONCLUSIVE, doubt(ending.reason()), FindingType.REFUSED_CALL);
+    }
+
+    /** Names the destinations in the result, whatever its verdict. Each has its own warning, since clusters may see different ones. */
+    void warn() {
+        Story story = new Story(timeline);
+        seen.byHost().forEach(calls -> story.warn(calls.words(topology)));
+    }
+
+    private String doubt(String failure) {
+        return timeline.redaction().apply(seen.words(topology) + "\nThis failure may follow from that: " + failure);
+    }
+}
