@@ -76,11 +76,13 @@ class UntouchedSiteIT {
     private static final String LISTENER = """
             use IO::Socket::INET;
             mkdir '/tmp/called';
+            # With this query a client finds its name servers.
+            sub hear { my $data; do { $_[0]->recv($data, 99) } while $data =~ /nonet-dns/ }
             for my $protocol ('tcp', 'udp') {
                 my $socket = IO::Socket::INET->new(LocalAddr => $ARGV[0], Proto => $protocol, $protocol eq 'tcp' ? (Listen => 9) : ()) or die $!;
                 next if fork;
                 close STDIN; close STDOUT; close STDERR;
-                $protocol eq 'tcp' ? $socket->accept : $socket->recv(my $data, 1);
+                $protocol eq 'tcp' ? $socket->accept : hear($socket);
                 open my $mark, '>', "/tmp/called/$protocol";
                 exit;
             }
