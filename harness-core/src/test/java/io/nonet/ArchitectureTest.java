@@ -99,6 +99,7 @@ class ArchitectureTest {
                         Workarounds.class.getPackageName(),
                         DockerProvisioner.class.getPackageName(),
                         "io.nonet.docker.internal",
+                        "io.nonet.cluster.internal.egress",
                         "io.nonet.cluster.internal.validation",
                         "io.nonet.observe.internal",
                         NonetExtension.class.getPackageName(),
