@@ -8,6 +8,7 @@ import io.nonet.chaos.link.LinkException;
 import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
+import io.nonet.chaos.link.TaskOrder;
 import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.chaos.link.Way;
 import io.nonet.client.vault.VaultClient;
@@ -51,7 +52,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * }</pre>
  *
  * <p>{@link #inject} takes any fault. The methods for the usual ones, such as {@link #isolate}, also {@linkplain Injection#awaitEffect
- * verify the effect}, and heal a fault that has none. Closing theirs also waits until the agent answers again, unless other faults are active.
+ * verify the effect}, and heal a fault that has none. {@linkplain Injection#close Closing} any fault heals it.
  *
  * <p>Faults may overlap; healing one leaves the others in place. Several processes may inject faults into one cluster. Thread-safe.
  */
@@ -137,9 +138,12 @@ public class Chaos {
         }
     }
 
-    /** Drops all traffic between a node's agents and the other nodes. Your tests still reach the agents, and requests their tasks. */
+    /** Drops all traffic between a machine and the rest of the cluster, also that of its tasks. Your tests still reach its agents. */
     public Injection isolate(NodeSpec node) {
-        return injectAndVerify(node, NetworkFault.drop(Partition.isolate(cluster.topology(), node.name())));
+        return injectAndVerify(
+                node,
+                TaskPartition.isolating(
+                        List.of(node), LinkFault.drop(Partition.isolate(cluster.topology(), node.name()))));
     }
 
     /** Cuts the power of a node. Healing starts it again with its data. */
@@ -193,12 +197,14 @@ public class Chaos {
         Injection injection = inject(fault);
         try {
             injection.awaitEffect();
-            injection.awaitAtClose(node);
             return injection;
         } catch (RuntimeException | Error e) {
-            try (injection) {
-                throw e;
+            try {
+                injection.heal();
+            } catch (RuntimeException second) {
+                e.addSuppressed(second);
             }
+            throw e;
         }
     }
 
@@ -290,13 +296,16 @@ public class Chaos {
     Map<String, LinkFault> linkFaults() {
         Map<String, LinkFault> faults = new LinkedHashMap<>();
         for (ActiveFault active : journal.read()) {
-            if (active.fault() instanceof NetworkFault network) {
-                faults.put(active.id(), network.links());
-            } else if (active.fault() instanceof TaskPartition partition) {
-                faults.put(active.id(), partition.links());
-            }
+            linksOf(active.fault()).ifPresent(links -> faults.put(active.id(), links));
         }
         return faults;
+    }
+
+    static Optional<LinkFault> linksOf(Fault fault) {
+        if (fault instanceof TaskPartition partition) {
+            return Optional.of(partition.links());
+        }
+        return fault instanceof NetworkFault network ? Optional.of(network.links()) : Optional.empty();
     }
 
     /** The injection with this id, which may be of another process; empty if there is none. */
@@ -330,13 +339,13 @@ public class Chaos {
      * that machine. Afterwards a network fault holds for a node's new machine and address, loses the nodes that are gone, and spares those that are new.
      *
      * @param nodes those that are removed, replaced or wiped
-     * @throws UnsupportedFaultException if a fault of the traffic of tasks is active; nothing was changed
+     * @throws UnsupportedFaultException if a fault of a service is active; nothing was changed
      */
     public void following(List<NodeSpec> nodes, Runnable change) {
         for (ActiveFault active : active()) {
-            if (!(active.fault() instanceof NodeFault || active.fault() instanceof NetworkFault)) {
+            if (active.fault() instanceof ServiceFault) {
                 throw new UnsupportedFaultException("The fault " + active.id()
-                        + " of the traffic of tasks cannot follow a change of the nodes. Heal it first.");
+                        + " of a service cannot follow a change of the nodes. Heal it first.");
             }
         }
         boolean hadLinkFaults = !linkFaults().isEmpty();
@@ -356,6 +365,17 @@ public class Chaos {
         journal.locked(() -> update(nodes.stream().map(NodeSpec::name).toList()));
         if (hadLinkFaults) {
             reapply();
+            Parallel.forEach(
+                    new TaskTraffic(cluster).clients(),
+                    client -> TaskTraffic.keepOnly(
+                            client, active().stream().map(ActiveFault::id).toList()));
+            for (ActiveFault active : active()) {
+                if (active.fault() instanceof TaskPartition partition) {
+                    TaskOrder order = partition.order(this);
+                    order.install();
+                    order.apply(active.id());
+                }
+            }
         }
     }
 
@@ -375,8 +395,9 @@ public class Chaos {
         Predicate<String> exists = name -> name.equals(Link.HOST)
                 || cluster.topology().nodes().stream()
                         .anyMatch(node -> node.name().equals(name));
-        if (active.fault() instanceof NetworkFault network) {
-            LinkFault links = network.links();
+        Optional<LinkFault> ofLinks = linksOf(active.fault());
+        if (ofLinks.isPresent()) {
+            LinkFault links = ofLinks.get();
             Set<Way> ways = links.partition().ways().stream()
                     .filter(way -> exists.test(way.from()) && exists.test(way.to()))
                     .collect(Collectors.toSet());
@@ -384,7 +405,11 @@ public class Chaos {
                     .filter(left -> !left.isEmpty())
                     .map(left -> new LinkFault(
                             new Partition(links.partition().description(), left), links.scope(), links.effect()))
-                    .map(left -> new ActiveFault(active.id(), new NetworkFault(left), active.since(), active.proof()));
+                    .map(left -> new ActiveFault(
+                            active.id(),
+                            active.fault() instanceof TaskPartition ? new TaskPartition(left) : new NetworkFault(left),
+                            active.since(),
+                            active.proof()));
         }
         return active.fault() instanceof NodeFault fault
                         && (!exists.test(fault.node())
@@ -513,10 +538,13 @@ public class Chaos {
             List<Machine> on = new ArrayList<>(cluster.machines());
             on.removeAll(off);
             Parallel.map(on, machine -> attempt(() -> repairServices(machine)));
-            attempt(() -> adrift().forEach(node -> leftovers.add("the links of " + node + " still had faults")));
+            List<String> faulty = new ArrayList<>();
+            boolean isKnown = attempt(() -> faulty.addAll(adrift()));
+            faulty.forEach(node -> leftovers.add("the links of " + node + " still had faults"));
+            // In any case, since a node may have faults only on its disk.
             attempt(() -> linkControl.force(Map.of()));
             attempt(() -> {
-                List<String> adrift = linkControl.adrift(Map.of());
+                List<String> adrift = isKnown && faulty.isEmpty() ? List.of() : linkControl.adrift(Map.of());
                 if (!adrift.isEmpty()) {
                     throw new FaultException("links still have faults on " + String.join(", ", adrift));
                 }

@@ -17,6 +17,8 @@ import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +36,8 @@ public final class Injection implements AutoCloseable {
     final Mechanism mechanism;
     private final long orderedAt;
     private volatile boolean healed;
-    private volatile Optional<NodeSpec> awaitedAtClose = Optional.empty();
+    private volatile boolean wasAwaited;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     Injection(Chaos chaos, ActiveFault active, Mechanism mechanism, long orderedAt) {
         this.chaos = chaos;
@@ -107,6 +110,8 @@ public final class Injection implements AutoCloseable {
     private Optional<String> remove() {
         Optional<ActiveFault> known = chaos.journal.find(active);
         if (known.isEmpty()) {
+            // Its target may be gone, or have another fault by now.
+            isClosed.set(true);
             return isRecordedAsHealed() ? Optional.empty() : Optional.of(ENDED_EARLY);
         }
         boolean lost = known.get().proof().isPresent() && isLost();
@@ -147,6 +152,7 @@ public final class Injection implements AutoCloseable {
      * @throws FaultException if it is not gone in time; the message says what does not work
      */
     public String awaitHealed() {
+        wasAwaited = true;
         String proof = mechanism.awaitHealed();
         record(FaultStage.HEAL_PROVED, proof);
         return proof;
@@ -192,23 +198,40 @@ public final class Injection implements AutoCloseable {
         return timeline.since(start);
     }
 
+    /**
+     * Heals it, and waits until what it has hit works again. It does not wait while other faults are active, which may keep that from
+     * working.
+     */
     @Override
     public void close() {
-        heal();
-        Optional<NodeSpec> awaited = awaitedAtClose;
-        awaitedAtClose = Optional.empty();
-        // Another fault may keep the node from working.
-        if (awaited.isPresent()
-                && chaos.active().isEmpty()
-                && !Thread.currentThread().isInterrupted()) {
-            awaitHealed();
-            awaitTokens(awaited.get());
-        }
+        new Injections(List.of(this)).close();
     }
 
-    /** Makes {@link #close} wait until this node's agents can be called again. */
-    void awaitAtClose(NodeSpec node) {
-        awaitedAtClose = Optional.of(node);
+    /** Does nothing the second time. */
+    void awaitUsable() {
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
+        // A server that was away needs some seconds to find its leader.
+        onlyNode().ifPresent(chaos.cluster::askServersOtherThan);
+        if (!wasAwaited) {
+            awaitHealed();
+        }
+        onlyNode().ifPresent(this::awaitTokens);
+    }
+
+    /** The node that it has hit, or the one at an end of all its links. */
+    private Optional<NodeSpec> onlyNode() {
+        Predicate<String> isHit = name -> fault() instanceof NodeFault own
+                ? own.node().equals(name)
+                : Chaos.linksOf(fault())
+                        .filter(links -> links.partition().ways().stream()
+                                .allMatch(way ->
+                                        way.from().equals(name) || way.to().equals(name)))
+                        .isPresent();
+        return chaos.cluster.topology().nodes().stream()
+                .filter(node -> isHit.test(node.name()))
+                .findFirst();
     }
 
     /** An agent that has just started refuses valid tokens until it has found a server. */

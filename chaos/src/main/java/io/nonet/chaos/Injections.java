@@ -45,10 +45,14 @@ public record Injections(List<Injection> each) implements AutoCloseable {
         return prove(Injection::awaitHealed);
     }
 
-    /** Heals them. */
     @Override
     public void close() {
         heal();
+        if (!each.isEmpty()
+                && each.get(0).chaos.active().isEmpty()
+                && !Thread.currentThread().isInterrupted()) {
+            forEach(Injection::awaitUsable);
+        }
     }
 
     private Map<Injection, String> prove(Function<Injection, String> proof) {

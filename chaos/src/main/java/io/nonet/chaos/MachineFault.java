@@ -3,7 +3,9 @@ package io.nonet.chaos;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.nonet.chaos.internal.LiveTasks;
 import io.nonet.chaos.link.TaskTraffic;
+import io.nonet.client.internal.OkHttpClients;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
 import io.nonet.topology.Agent;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A machine is powered off, as by a power cut: all its processes end at once. Healing starts it again with the same address, name and
+ * A machine is powered off, as by a power cut: all its processes end at once, and its open connections go silent. Healing starts it again with the same address, name and
  * files. A {@link ProcessFault} on that machine, such as a paused agent, ends with the power cut.
  */
 @JsonTypeName("machine")
@@ -79,7 +81,8 @@ public record MachineFault(String node) implements NodeFault {
 
         @Override
         void inject() {
-            machine.powerOff();
+            LiveTasks.cutPower(chaos.cluster, machine);
+            OkHttpClients.closeIdleConnections();
             // Their processes are gone, and a machine starts with all its services.
             for (ActiveFault other : faultsOnMachine()) {
                 chaos.journal.remove(other.id());

@@ -192,7 +192,7 @@ public record NetworkFault(LinkFault links) implements Fault {
 
         @Override
         boolean isLost() {
-            return chaos.linkControl.hasLostToxics(chaos.linkFaults(), otherFaults());
+            return chaos.linkControl.hasLost(chaos.linkFaults(), otherFaults());
         }
 
         @Override

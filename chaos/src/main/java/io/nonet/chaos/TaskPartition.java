@@ -7,11 +7,17 @@ import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.TaskOrder;
+import io.nonet.chaos.link.Way;
+import io.nonet.cluster.Parallel;
 import io.nonet.topology.Link;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * A partition of nodes that also cuts their tasks off from each other. The packets of tasks are dropped, whatever happens to those of the
@@ -32,6 +38,25 @@ public record TaskPartition(LinkFault links) implements Fault {
 
     public static TaskPartition drop(Partition partition) {
         return new TaskPartition(LinkFault.drop(partition));
+    }
+
+    /** A fault that cuts these nodes off, with their tasks if they can have any. For this module only. */
+    public static Fault isolating(List<NodeSpec> nodes, LinkFault links) {
+        boolean cutsAll = links.effect().cuts() && links.scope().equals(Scope.ALL);
+        return cutsAll && nodes.stream().anyMatch(node -> node.is(Role.NOMAD_CLIENT))
+                ? new TaskPartition(links)
+                : new NetworkFault(links);
+    }
+
+    /** The order for the tasks. Its proof leaves out what other such faults cut. */
+    TaskOrder order(Chaos chaos) {
+        Set<Way> cutByOthers = new HashSet<>();
+        for (ActiveFault active : chaos.active()) {
+            if (active.fault() instanceof TaskPartition other && !other.equals(this)) {
+                other.links.partition().ways().forEach(way -> cutByOthers.addAll(List.of(way, way.reversed())));
+            }
+        }
+        return TaskOrder.ofNodes(chaos.cluster, links.partition(), cutByOthers);
     }
 
     private NetworkFault ofAgents() {
@@ -80,7 +105,7 @@ public record TaskPartition(LinkFault links) implements Fault {
         private final Mechanism ofAgents;
 
         Both(Chaos chaos) {
-            super(chaos.cluster, () -> TaskOrder.ofNodes(chaos.cluster, links.partition()));
+            super(chaos.cluster, () -> order(chaos));
             this.ofAgents = ofAgents().mechanism(chaos);
         }
 
@@ -97,14 +122,12 @@ public record TaskPartition(LinkFault links) implements Fault {
 
         @Override
         void checkBefore() {
-            agents().checkBefore();
-            super.checkBefore();
+            Parallel.run(List.of(agents()::checkBefore, super::checkBefore));
         }
 
         @Override
         void inject() {
-            super.inject();
-            agents().inject();
+            Parallel.run(List.of(agents()::inject, super::inject));
         }
 
         @Override
@@ -114,18 +137,21 @@ public record TaskPartition(LinkFault links) implements Fault {
 
         @Override
         void heal() {
-            super.heal();
-            agents().heal();
+            Parallel.run(List.of(agents()::heal, super::heal));
         }
 
         @Override
         String awaitEffect() {
-            return agents().awaitEffect() + "; tasks: " + super.awaitEffect();
+            return both(agents()::awaitEffect, super::awaitEffect);
         }
 
         @Override
         String awaitHealed() {
-            return agents().awaitHealed() + "; tasks: " + super.awaitHealed();
+            return both(agents()::awaitHealed, super::awaitHealed);
+        }
+
+        private static String both(Supplier<String> ofAgents, Supplier<String> ofTasks) {
+            return String.join("; tasks: ", Parallel.map(List.of(ofAgents, ofTasks), Supplier::get));
         }
     }
 }

@@ -129,6 +129,8 @@ record Maintenance(Session session) {
             session.listener().step("stopping " + Words.count(up.size(), "machine") + " ...");
         }
         Parallel.forEach(up, this::stop);
+        // A container whose power was cut is only paused.
+        Parallel.forEach(cluster().machinesOff(), Machine::powerOff);
         result("Stopped cluster " + cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
     }
 

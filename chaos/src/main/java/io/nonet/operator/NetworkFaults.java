@@ -74,7 +74,12 @@ record NetworkFaults(
             throw new TopologyException("--isolate", "fewer nodes", nodes)
                     .saying(nodes + " leaves no other node to be cut off from; name fewer nodes");
         }
-        return between(Partition.split(List.of(inside, outside)));
+        LinkFault links = linkFault(Partition.split(List.of(inside, outside)));
+        List<NodeSpec> machines = session.cluster().topology().nodes().stream()
+                .filter(node -> inside.contains(node.name()))
+                .toList();
+        return new Faults(session)
+                .inject(List.of(hitsTasks ? new TaskPartition(links) : TaskPartition.isolating(machines, links)));
     }
 
     @Override
@@ -140,14 +145,18 @@ record NetworkFaults(
     }
 
     private Injections between(Partition partition) {
+        LinkFault links = linkFault(partition);
+        return new Faults(session).inject(List.of(hitsTasks ? new TaskPartition(links) : new NetworkFault(links)));
+    }
+
+    private LinkFault linkFault(Partition partition) {
         if (sparesChecks) {
             throw new TopologyException("--spare-checks", "a side service:NAME", "only nodes");
         }
         Scope.Protocols usual = effect.cuts()
                 ? Scope.Protocols.BOTH
                 : effect instanceof Effect.Loss ? Scope.Protocols.UDP : Scope.Protocols.TCP;
-        LinkFault links = new LinkFault(partition, scope.orElse(new Scope(usual, Scope.Services.ALL)), effect);
-        return new Faults(session).inject(List.of(hitsTasks ? new TaskPartition(links) : new NetworkFault(links)));
+        return new LinkFault(partition, scope.orElse(new Scope(usual, Scope.Services.ALL)), effect);
     }
 
     private Injections ofCalls(List<String> one, List<String> other) {

@@ -119,7 +119,8 @@ public final class MutualTls {
     /** A client with a connection pool of its own, so that one node's dead connections can be dropped alone. */
     OkHttpClient forOneNode() {
         return http.newBuilder()
-                .connectionPool(new ConnectionPool(IDLE_CONNECTIONS, IDLE_SECONDS, TimeUnit.SECONDS))
+                .connectionPool(
+                        OkHttpClients.known(new ConnectionPool(IDLE_CONNECTIONS, IDLE_SECONDS, TimeUnit.SECONDS)))
                 .build();
     }
 

@@ -318,6 +318,7 @@ public class AgentSystem {
                     List<NodeSpec> silent = new ArrayList<>();
                     Parallel.byItem(asked, node -> leaderSeenBy(node, limit)).forEach((node, seen) -> {
                         answers.put(node, seen.words());
+                        cluster.seenLeaders.add(Map.entry(agent, seen.words()));
                         if (seen.isTimeout()) {
                             silent.add(node);
                         }

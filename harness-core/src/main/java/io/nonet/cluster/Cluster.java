@@ -52,6 +52,10 @@ public final class Cluster implements AutoCloseable {
     private final AgentReports reports = new AgentReports(this);
     private final Exposures exposures = new Exposures(this);
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
+    /** On this timeline, by the names of their nodes. */
+    final Set<Map.Entry<Agent, String>> seenLeaders = ConcurrentHashMap.newKeySet();
+
+    private final DnsEndpoints dns = new DnsEndpoints(this);
     private volatile @Nullable IncompleteAnswer lastIncomplete;
     private @Nullable MutualTls tls;
     private @Nullable Vault vault;
@@ -524,6 +528,10 @@ public final class Cluster implements AutoCloseable {
         return exposures.expose(name, target, servicePort);
     }
 
+    DnsEndpoints dns() {
+        return dns;
+    }
+
     Exposures exposures() {
         return exposures;
     }
@@ -572,12 +580,14 @@ public final class Cluster implements AutoCloseable {
     public void recordOn(Timeline next) {
         next.keepSecretsOf(timeline);
         lastIncomplete = null;
+        seenLeaders.clear();
         timeline = next;
     }
 
     /** Removes the cluster with all its resources, unless it is detached. Safe to repeat. */
     @Override
     public void close() {
+        dns.close();
         onClose.run();
     }
 

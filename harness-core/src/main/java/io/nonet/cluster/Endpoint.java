@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.pki.Pkcs12;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -63,6 +64,19 @@ public final class Endpoint {
 
     public int port() {
         return uri.getPort();
+    }
+
+    /**
+     * Where this Consul agent answers DNS queries, over UDP and TCP. The port is this process's, and stays until the cluster is closed. The
+     * addresses in the answers are those of the cluster's own network.
+     *
+     * @throws IllegalStateException if it is an agent of Nomad
+     */
+    public InetSocketAddress dns() {
+        if (agent != Agent.CONSUL) {
+            throw new IllegalStateException(this + " has no DNS; use cluster.consulEndpoint");
+        }
+        return cluster.dns().of(node);
     }
 
     /** The operator's ACL token, which may do everything; empty without ACLs. */

@@ -2,12 +2,17 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * The leaders of Consul and Nomad; {@link AgentSystem} finds them.
@@ -16,6 +21,10 @@ import java.util.function.Supplier;
  * a majority names, while the others may be down or cut off. All throw {@link NoAgreedLeaderException} if there is no such leader.
  */
 public final class Leaders {
+    private static final Pattern LEADERSHIP =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z).*cluster leadership (acquired|lost)|==> Starting");
+    private static final int LOG_LINES = 10_000;
+
     private final Cluster cluster;
     private final Procedure procedure;
 
@@ -51,6 +60,7 @@ public final class Leaders {
     /**
      * Waits until most servers follow another leader than this one, and returns it.
      *
+     * @throws IllegalArgumentException if the node has not led during this test, so that the wait would prove nothing
      * @throws NotReadyException if they do not within a minute, with what they said last; at once if there is no other server, or if
      *     active faults leave no quorum
      */
@@ -73,6 +83,7 @@ public final class Leaders {
     }
 
     private NodeSpec awaitOther(AgentSystem system, NodeSpec old, Supplier<Duration> limitToAsk) {
+        requireLed(system, old);
         String what = system.agent().title() + " has another leader than " + old.name();
         return procedure.step("wait until " + what, () -> {
             long start = cluster.timeline().nanos();
@@ -100,6 +111,37 @@ public final class Leaders {
                     why.isPresent() ? cluster.timeline().since(start) : limit,
                     List.of("expected that " + what + ": " + why.orElse(problem.get())));
         });
+    }
+
+    private void requireLed(AgentSystem system, NodeSpec node) {
+        String name = system.agent().title();
+        if (!node.is(system.agent().servers())) {
+            throw new IllegalArgumentException(node.name() + " is no " + name + " server, so it has never led " + name
+                    + ". Pass what cluster.leaders()." + system.agent().label() + "() has returned before the fault.");
+        }
+        if (!cluster.seenLeaders.contains(Map.entry(system.agent(), node.name())) && !hasLedByItsLog(system, node)) {
+            throw new IllegalArgumentException(
+                    node.name() + " has not led " + name + " during this test, so no election"
+                            + " is needed for another leader. Pass what cluster.leaders()."
+                            + system.agent().label() + "() has returned before the fault.");
+        }
+    }
+
+    /** For a leader that the test has found with a client of its own. */
+    private boolean hasLedByItsLog(AgentSystem system, NodeSpec node) {
+        Timeline timeline = cluster.timeline();
+        Instant start = timeline.instant().minusNanos(timeline.nanos());
+        String log = cluster.findMachine(node)
+                .map(machine -> machine.log(system.service(), LOG_LINES))
+                .orElse("");
+        boolean leads = false;
+        for (MatchResult change : LEADERSHIP.matcher(log).results().toList()) {
+            if (change.group(1) != null && Instant.parse(change.group(1)).isAfter(start)) {
+                return true;
+            }
+            leads = "acquired".equals(change.group(2));
+        }
+        return leads;
     }
 
     private Optional<String> whyHopeless(AgentSystem system, NodeSpec old) {

@@ -111,8 +111,24 @@ public interface Machine {
         return Optional.empty();
     }
 
-    /** Cuts the machine's power, and returns once it is down. Does nothing if it is down. It keeps its files, address and name. */
+    /** Switches the machine off, and returns once it is down. Does nothing if it is down. It keeps its files, address and name. */
     void powerOff();
+
+    /**
+     * The same without a last word to anybody: its open connections go silent, and do not end.
+     *
+     * @param lastLook a command that runs at the last moment
+     * @return what that has printed; empty if it has failed
+     */
+    default Optional<String> cutPower(List<String> lastLook) {
+        try {
+            return Optional.of(run(Duration.ofSeconds(10), "cannot take a last look", lastLook));
+        } catch (MachineException e) {
+            return Optional.empty();
+        } finally {
+            powerOff();
+        }
+    }
 
     /** Starts the machine and returns once it is up; its services may still be starting. Does nothing if it is up. */
     void powerOn();

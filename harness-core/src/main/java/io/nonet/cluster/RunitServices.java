@@ -74,9 +74,11 @@ record RunitServices(Machine machine) implements ServiceControl {
 
     @Override
     public void killAndKeepDown(Service service) {
-        // "once" comes first, so that the supervisor does not restart the killed service.
+        // "once" comes first, so that the supervisor does not restart the killed service. sv itself looks only every
+        // 420 ms.
         run(
-                "sv once /etc/service/%1$s && sv kill /etc/service/%1$s && sv -w %2$s down /etc/service/%1$s >/dev/null",
+                "sv once /etc/service/%1$s && sv kill /etc/service/%1$s"
+                        + " && for look in $(seq 40); do [ -s /etc/service/%1$s/supervise/pid ] || break; sleep 0.01; done && sv -w %2$s down /etc/service/%1$s >/dev/null",
                 service);
     }
 

@@ -124,6 +124,11 @@ record ChannelMachine(Machine plain, CommandChannel channel) implements Machine 
     }
 
     @Override
+    public Optional<String> cutPower(List<String> lastLook) {
+        return plain.cutPower(lastLook);
+    }
+
+    @Override
     public void powerOn() {
         plain.powerOn();
     }

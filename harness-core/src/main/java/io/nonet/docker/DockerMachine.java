@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +65,27 @@ record DockerMachine(
     private static final List<String> NO_OP = List.of("true");
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private static final String SILENCE = "inet nonet_off";
+
+    /**
+     * Ends all processes but those without which the container would stop, and lets no packet tell of that. Only a new connection to a
+     * published port gets a reset, whose sequence number is 0, so that callers on the host need not wait for their time limit.
+     */
+    private static final String CUT_POWER = """
+            nft 'table %s {
+                chain arriving { type filter hook prerouting priority -400; policy drop; tcp dport { %s } tcp flags & (syn | ack) == syn accept; }
+                chain leaving { type filter hook postrouting priority 400; policy drop; tcp flags & rst != 0 tcp sequence 0 accept; }
+            }'
+            kill -s STOP -- -1
+            "$@"
+            looked=$?
+            spared=" 1 $$ $(pgrep -P 1 -x runsvdir) "
+            cd /proc && for process in [0-9]*; do
+                case $spared in *" $process "*) ;; *) kill -s KILL "$process" 2>/dev/null ;; esac
+            done
+            exit $looked
+            """;
 
     @Override
     public HostSpeed hostSpeed() {
@@ -217,19 +239,31 @@ record DockerMachine(
 
     @Override
     public boolean isUp() {
+        return state().filter(
+                        state -> Boolean.TRUE.equals(state.getRunning()) && !Boolean.TRUE.equals(state.getPaused()))
+                .isPresent();
+    }
+
+    /** Also holds after {@link #cutPower}. */
+    private boolean hasRunningContainer() {
+        return state().filter(state -> Boolean.TRUE.equals(state.getRunning())).isPresent();
+    }
+
+    /** Empty if the container is gone. */
+    private Optional<InspectContainerResponse.ContainerState> state() {
         try {
             InspectContainerResponse container = docker.inspectContainerCmd(id).exec();
             ports.set(ports(container));
-            return Boolean.TRUE.equals(container.getState().getRunning());
+            return Optional.of(container.getState());
         } catch (NotFoundException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
     @Override
     public void powerOff() {
         try {
-            if (isUp()) {
+            if (hasRunningContainer()) {
                 docker.killContainerCmd(id).exec();
                 docker.waitContainerCmd(id)
                         .start()
@@ -242,17 +276,36 @@ record DockerMachine(
             throw new MachineException(node.name(), "interrupted while it was powered off", e);
         }
         // Also updates the ports: the host may give them to another container now.
-        if (isUp()) {
+        if (hasRunningContainer()) {
             throw new MachineException(
                     node.name(),
                     "is still up after it was killed; waited " + hostSpeed().words(LIMIT));
         }
     }
 
+    /** The engine ends all connections through the ports of a container that stops. So the emptied container stays, and is paused. */
+    @Override
+    public Optional<String> cutPower(List<String> lastLook) {
+        String published = requireNonNull(ports.get()).keySet().stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(SILENCE, published), "sh"));
+        command.addAll(lastLook);
+        ExecResult cut = exec(LIMIT, command);
+        try {
+            docker.pauseContainerCmd(id).exec();
+        } catch (DockerException | EnvironmentUnusableException e) {
+            throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
+        }
+        return cut.succeeded() ? Optional.of(cut.stdout()) : Optional.empty();
+    }
+
     @Override
     public void powerOn() {
         try {
-            if (!isUp()) {
+            // The process that has cut its power may have been killed before it paused the container.
+            if (!isUp() || exec(LIMIT, List.of("nft", "list table " + SILENCE)).succeeded()) {
+                powerOff();
                 docker.startContainerCmd(id).exec();
             }
             // Updates the ports, in case the engine chooses them.

@@ -168,10 +168,10 @@ final class ClusterReset {
     private boolean removeLeftovers() {
         List<String> found = new ArrayList<>();
         try {
-            // Nomad first, since it registers services in Consul.
+            // Nomad's leftovers are named first, since it registers services in Consul.
             List<AgentSystem> systems = new ArrayList<>(cluster.systems());
             Collections.reverse(systems);
-            systems.forEach(system -> found.addAll(system.removeLeftovers()));
+            Parallel.map(systems, AgentSystem::removeLeftovers).forEach(found::addAll);
             found.addAll(startingEngines());
             if (found.isEmpty() && cluster.topology().vault()) {
                 cluster.vault().reset();

@@ -119,11 +119,11 @@ public final class NonetExtension
         sessions.start(context);
     }
 
-    /** Reads the cluster of a test that has failed, before {@code @AfterEach} can remove the cause. */
+    /** Fails a test whose tasks have not stayed up. Reads the cluster of one that has failed, before {@code @AfterEach} can remove the cause. */
     @Override
     public void afterTestExecution(ExtensionContext context) {
-        context.getExecutionException()
-                .ifPresent(failure -> sessions.of(context).run.explain(failure));
+        TestSession session = sessions.of(context);
+        context.getExecutionException().ifPresentOrElse(session.run::explain, session::runLateChecks);
     }
 
     @Override

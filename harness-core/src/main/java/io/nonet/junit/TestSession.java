@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.LateChecks;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.internal.Help;
 import java.util.List;
@@ -24,6 +25,7 @@ final class TestSession implements AutoCloseable {
     private final Turns turns = new Turns();
 
     private volatile boolean hasStarted;
+    private volatile Optional<LateChecks> lateChecks = Optional.empty();
 
     /** @param isObserved whether a {@link RunObserver} shows the progress and makes the reports */
     TestSession(ExtensionContext context, TestRun run, long seed, boolean isObserved) {
@@ -40,6 +42,20 @@ final class TestSession implements AutoCloseable {
     /** Notes that JUnit runs the test. Until then it may turn out to be disabled. */
     void start() {
         hasStarted = true;
+    }
+
+    /** Call it once it has its cluster. */
+    void takeLateChecks() {
+        lateChecks = Optional.of(LateChecks.open(run.cluster().name()));
+    }
+
+    void runLateChecks() {
+        try {
+            lateChecks.ifPresent(LateChecks::run);
+        } catch (AssertionError failure) {
+            run.explain(failure);
+            throw failure;
+        }
     }
 
     void failed(ExtensionContext test, Throwable failure) {
@@ -73,6 +89,7 @@ final class TestSession implements AutoCloseable {
 
     @Override
     public void close() {
+        lateChecks.ifPresent(LateChecks::close);
         context.getExecutionException().ifPresent(failure -> failed(context, failure));
         if (!hasStarted && results.isEmpty()) {
             run.cancel();

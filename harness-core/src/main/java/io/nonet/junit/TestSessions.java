@@ -106,6 +106,7 @@ final class TestSessions {
             AnnotationSupport.findAnnotation(context.getTestClass(), Scenario.class)
                     .ifPresent(scenario -> ClusterRequest.requireVersions(scenario, topology));
             borrow(context, clusters, request, session);
+            session.takeLateChecks();
             return session;
         } catch (RuntimeException | Error e) {
             session.failed(context, e);

@@ -102,6 +102,8 @@ public final class HouseRules {
             "ClusterDirectory|IgnoredFolder|LocalState|OperatorKey|SshAccess|HoldTunnelsCommand|DashboardServer",
             // The cache, and the state of droplets.
             "UnfinishedFile|AgentBinaries|HashicorpReleases|MachineImage|UploadedPrograms|Budget|Journal|Reaper(Folder|Process)?",
+            // The console of Gradle.
+            "GradleInputs",
             // Temporary files.
             "TemporaryFolder|ErrorReporter|UserCheck|OpenTestReport|ModuleExcerpt|SoundJob");
 

@@ -101,15 +101,9 @@ public sealed interface Effect {
         return Map.of(new Probe(link, Method.DATAGRAMS, 3), result -> result.answers() == 0);
     }
 
-    /** Drops all traffic silently. Agents notice it only by their own time-outs. */
+    /** Drops all traffic silently. Agents notice it only by their own time-outs, and a connection that outlasts it goes on. */
     @JsonTypeName("drop")
     record Drop() implements Effect {
-        @Override
-        public Optional<Toxic> toxic(String fault, String stream) {
-            // A timeout of 0 never ends: Toxiproxy drops all data, and closes the connection when the toxic is removed.
-            return Toxic.of(fault, "timeout", stream, Map.of("timeout", 0L));
-        }
-
         @Override
         public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
             if (partition.hitsRequests(link)) {

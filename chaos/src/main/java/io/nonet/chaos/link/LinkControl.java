@@ -43,6 +43,19 @@ public final class LinkControl {
     /** Commands take some milliseconds, but up to this on machines under full load. */
     static final Duration COMMAND = Duration.ofSeconds(15);
 
+    /**
+     * Lets only handshakes and bare acknowledgements pass, so that the other direction still works. For an open connection the message of
+     * ICMP is no error, but keeps its pauses between two attempts short (RFC 6069), so it goes on as soon as the cut is healed.
+     */
+    private static final String CUT = """
+              chain cut {
+                tcp flags & syn == syn return
+                tcp flags & (fin | rst) == 0 tcp doff 5 ip length 40 return
+                tcp flags & (fin | rst) == 0 tcp doff 8 ip length 52 return
+                reject with icmp type host-unreachable
+              }
+            """;
+
     private final Cluster cluster;
 
     /** Set once netem was found: a kernel does not lose it, so there is no need to check again. */
@@ -56,8 +69,8 @@ public final class LinkControl {
      * The state that the links of one node should have.
      *
      * @param proxies all listeners of its Toxiproxy
-     * @param outgoing packet filter rules for datagrams that it sends
-     * @param incoming packet filter rules for datagrams that it receives
+     * @param outgoing packet filter rules for what it sends
+     * @param incoming packet filter rules for what it receives
      * @param delays of datagrams that it sends, as arguments for {@code /usr/local/lib/nonet/delay} of the machine image: latency and
      *     jitter in milliseconds, such as {@code 200:50}. A rule refers to a delay by its position in this list, from 1, in hexadecimal
      */
@@ -169,24 +182,28 @@ public final class LinkControl {
     }
 
     /**
-     * Whether a Toxiproxy that enforces a fault no longer does, as after a reset by hand. Unlike {@link #adrift} it asks only those. Skips
-     * one that does not answer.
+     * Whether a node that enforces a fault no longer does, as after a reset by hand. Unlike {@link #adrift} it asks only those. Skips one
+     * that does not answer.
      *
      * @param with all faults, by id
      * @param without the same, without the fault in question
      */
-    public boolean hasLostToxics(Map<String, LinkFault> with, Map<String, LinkFault> without) {
+    public boolean hasLost(Map<String, LinkFault> with, Map<String, LinkFault> without) {
         Map<NodeSpec, NodeState> others = desired(without);
         List<Map.Entry<NodeSpec, NodeState>> enforcing = desired(with).entrySet().stream()
-                .filter(node -> !node.getValue()
-                        .proxies()
-                        .equals(requireNonNull(others.get(node.getKey())).proxies()))
+                .filter(node -> !node.getValue().equals(others.get(node.getKey())))
                 .toList();
         return Parallel.map(enforcing, node -> {
+                    Machine machine = cluster.machine(node.getKey());
+                    List<Proxy> proxies = node.getValue().proxies();
                     try {
-                        return new Toxiproxy(cluster.machine(node.getKey()))
-                                .isConverged(node.getValue().proxies());
-                    } catch (LinkException e) {
+                        return proxies.equals(requireNonNull(others.get(node.getKey()))
+                                        .proxies())
+                                ? !node.getValue().hasRules()
+                                        || machine.exec(COMMAND, List.of("nft", "list chain inet nonet_faults cut"))
+                                                .succeeded()
+                                : new Toxiproxy(machine).isConverged(proxies);
+                    } catch (LinkException | MachineException e) {
                         return true;
                     }
                 })
@@ -284,7 +301,7 @@ public final class LinkControl {
         String empty = "table inet nonet_faults\ndelete table inet nonet_faults\n";
         return !state.hasRules()
                 ? empty
-                : empty + "table inet nonet_faults {\n" + chain("output", state.outgoing())
+                : empty + "table inet nonet_faults {\n" + CUT + chain("output", state.outgoing())
                         + chain("input", state.incoming()) + "}\n";
     }
 
@@ -335,6 +352,7 @@ public final class LinkControl {
                     .toList();
             states.put(node, new NodeState(proxies, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
         }
+        states.forEach((node, state) -> table.at(node).forEach(listened -> addCut(state, listened, faults.values())));
         faults.values().stream().filter(LinkFault::dropsUdp).forEach(fault -> addDrops(states, fault));
         addDelays(states, faults.values());
         return states;
@@ -365,6 +383,29 @@ public final class LinkControl {
         }
         String upstream = address(link.to()) + ":" + link.port().number();
         return new Proxy(link.name(), listened.listen(address(node)), upstream, enabled, toxics);
+    }
+
+    /** The packet filter drops the data of a link at its listener, so TCP repeats it. Toxiproxy would have to close the connection. */
+    private static void addCut(NodeState state, ListenedLink listened, Collection<LinkFault> faults) {
+        Link link = listened.link();
+        List<LinkFault> hitting = faults.stream()
+                .filter(fault -> fault.hitsTcp() && fault.scope().includes(link.port()))
+                .toList();
+        if (hitting.stream()
+                .anyMatch(fault -> fault.effect() instanceof Effect.Refuse
+                        && fault.partition().hitsRequests(link))) {
+            return;
+        }
+        List<Partition> cuts = hitting.stream()
+                .filter(fault -> fault.effect() instanceof Effect.Drop)
+                .map(LinkFault::partition)
+                .toList();
+        if (cuts.stream().anyMatch(cut -> cut.hitsRequests(link))) {
+            state.incoming().add("tcp dport " + listened.listenPort() + " jump cut");
+        }
+        if (cuts.stream().anyMatch(cut -> cut.hitsAnswers(link))) {
+            state.outgoing().add("tcp sport " + listened.listenPort() + " jump cut");
+        }
     }
 
     private void addDrops(Map<NodeSpec, NodeState> states, LinkFault fault) {

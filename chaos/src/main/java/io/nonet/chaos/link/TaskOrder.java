@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -152,9 +153,18 @@ public final class TaskOrder {
         return side;
     }
 
-    /** Drops what tasks send and get across a partition. A client that is cut off from all nodes is so from containers beside them, too. */
-    public static TaskOrder ofNodes(Cluster cluster, Partition partition) {
+    /**
+     * Drops what tasks send and get across a partition. A client that is cut off from all nodes is so from containers beside them, too.
+     *
+     * @param unprobed ways on which no call can show it
+     */
+    public static TaskOrder ofNodes(Cluster cluster, Partition partition, Set<Way> unprobed) {
         TaskTraffic traffic = new TaskTraffic(cluster);
+        // Each way needs a call from only one of its ends. An isolated client makes them all.
+        Map<Way, String> probers = LinkControl.droppingNodes(partition.waysBetweenNodes());
+        probers.replaceAll((way, node) -> cluster.topology().node(node).is(Role.NOMAD_CLIENT)
+                ? node
+                : node.equals(way.from()) ? way.to() : way.from());
         return new TaskOrder(traffic, new TaskProbe(new Effect.Drop(), true), List.of(), (machine, id) -> {
             ObjectNode order = traffic.order(machine, "cut");
             for (Way way : partition.waysBetweenNodes()) {
@@ -162,7 +172,9 @@ public final class TaskOrder {
                 if (sends || way.to().equals(machine.node().name())) {
                     String peer = cluster.machine(sends ? way.to() : way.from()).address();
                     order.withArray(sends ? "mute" : "deaf").add(peer);
-                    if (sends || !partition.ways().contains(way.reversed())) {
+                    if (machine.node().name().equals(probers.get(way))
+                            && !unprobed.contains(way)
+                            && (sends || !partition.ways().contains(way.reversed()))) {
                         order.withArray("peers").add(peer + ":" + CLOSED_PORT);
                     }
                 }
@@ -188,7 +200,10 @@ public final class TaskOrder {
     }
 
     public void install() {
-        traffic.install(List.copyOf(orders("", Outsider::probed).keySet()));
+        Map<Machine, ObjectNode> orders = orders("", Outsider::probed);
+        // A token needs a leader of Nomad, which a partition does not.
+        traffic.install(List.copyOf(orders.keySet()), orders.values().stream().anyMatch(order -> !order.path("calls")
+                .isEmpty()));
     }
 
     public void apply(String id) {
@@ -200,7 +215,11 @@ public final class TaskOrder {
 
     /** Calls each instance from where its callers are. Returns the calls whose control got through. */
     public List<TaskProbe.Seen> probe(boolean expectsEffect) {
-        return Parallel.map(List.copyOf(orders("", Outsider::probed).entrySet()), order -> {
+        Map<Machine, ObjectNode> orders = orders("", Outsider::probed);
+        orders.values()
+                .removeIf(order ->
+                        order.path("calls").isEmpty() && order.path("peers").isEmpty());
+        return Parallel.map(List.copyOf(orders.entrySet()), order -> {
                     Machine machine = order.getKey();
                     List<String> words =
                             new ArrayList<>(List.of("probe", order.getValue().toString()));

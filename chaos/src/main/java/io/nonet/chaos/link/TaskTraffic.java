@@ -76,8 +76,8 @@ public record TaskTraffic(Cluster cluster) {
                 .toList();
     }
 
-    /** Gives machines the scripts, and with ACLs a token by which these read Nomad's services. */
-    void install(List<Machine> machines) {
+    /** Gives machines the scripts, and with ACLs a token if these read Nomad's services. */
+    void install(List<Machine> machines, boolean readsServices) {
         List<MachineFile> files = new ArrayList<>();
         for (String name : SCRIPTS) {
             try (InputStream script = TaskTraffic.class.getResourceAsStream("task-traffic/" + name)) {
@@ -87,7 +87,7 @@ public record TaskTraffic(Cluster cluster) {
                 throw new UncheckedIOException("Cannot read the script " + name, e);
             }
         }
-        if (cluster.topology().acl()) {
+        if (readsServices && cluster.topology().acl()) {
             NomadAcl acl = cluster.nomad().acl();
             String token = acl.token(TOKEN)
                     .orElseGet(() -> acl.createToken(TOKEN, "namespace \"*\" { capabilities = [\"read-job\"] }"))
@@ -185,7 +185,7 @@ public record TaskTraffic(Cluster cluster) {
     /** The calls that tasks make while an action runs, on new and on open connections. */
     public List<Call> watch(Runnable meanwhile) {
         List<Machine> clients = clients();
-        install(clients);
+        install(clients, false);
         try {
             Parallel.forEach(
                     clients,

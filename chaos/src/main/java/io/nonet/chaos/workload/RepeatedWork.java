@@ -57,6 +57,12 @@ public final class RepeatedWork implements AutoCloseable {
         threads.shutdown();
     }
 
+    /** The same as {@link #close}, but it interrupts the running ones. */
+    public void interrupt() {
+        threads.shutdownNow();
+        close();
+    }
+
     /**
      * Stops all tasks and waits for running ones. Safe to repeat.
      *

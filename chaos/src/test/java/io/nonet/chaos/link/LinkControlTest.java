@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,11 +61,9 @@ class LinkControlTest {
     void dropAffectsBothDirectionsOfConnectionsFromBothNodes() {
         Map<String, NodeState> states = states(Map.of("f1", CUT));
 
-        assertThat(proxy(states, "consul-0", "consul-0>consul-1:8300").toxics())
-                .extracting(Toxic::name)
-                .containsExactly("f1-timeout-upstream", "f1-timeout-downstream");
-        assertThat(proxy(states, "consul-1", "consul-1>consul-0:8301").toxics()).hasSize(2);
-        assertThat(proxy(states, "consul-0", "consul-0>consul-2:8300").toxics()).isEmpty();
+        assertThat(cuts(states, "consul-0", "consul-0>consul-1:8300")).containsExactly("dport", "sport");
+        assertThat(cuts(states, "consul-1", "consul-1>consul-0:8301")).containsExactly("dport", "sport");
+        assertThat(cuts(states, "consul-0", "consul-0>consul-2:8300")).isEmpty();
     }
 
     @Test
@@ -73,23 +72,19 @@ class LinkControlTest {
 
         Map<String, NodeState> states = states(Map.of("f1", oneWay));
 
-        assertThat(proxy(states, "consul-0", "consul-0>consul-1:8300").toxics())
-                .extracting(Toxic::stream)
-                .containsExactly("upstream");
-        assertThat(proxy(states, "consul-1", "consul-1>consul-0:8300").toxics())
-                .extracting(Toxic::stream)
-                .containsExactly("downstream");
+        assertThat(cuts(states, "consul-0", "consul-0>consul-1:8300")).containsExactly("dport");
+        assertThat(cuts(states, "consul-1", "consul-1>consul-0:8300")).containsExactly("sport");
         assertThat(node(states, "consul-0").outgoing()).containsExactly("ip daddr 10.1.1.2 meta l4proto udp drop");
-        assertThat(node(states, "consul-0").incoming()).isEmpty();
+        assertThat(node(states, "consul-0").incoming()).noneMatch(rule -> rule.contains("udp"));
     }
 
     @Test
     void oneNodeDropsTheDatagramsOfBothDirections() {
         Map<String, NodeState> states = states(Map.of("f1", CUT));
 
-        assertThat(node(states, "consul-0").outgoing()).containsExactly("ip daddr 10.1.1.2 meta l4proto udp drop");
-        assertThat(node(states, "consul-0").incoming()).containsExactly("ip saddr 10.1.1.2 meta l4proto udp drop");
-        assertThat(node(states, "consul-1").outgoing()).isEmpty();
+        assertThat(node(states, "consul-0").outgoing()).contains("ip daddr 10.1.1.2 meta l4proto udp drop");
+        assertThat(node(states, "consul-0").incoming()).contains("ip saddr 10.1.1.2 meta l4proto udp drop");
+        assertThat(node(states, "consul-1").outgoing()).noneMatch(rule -> rule.contains("udp"));
     }
 
     @Test
@@ -103,11 +98,15 @@ class LinkControlTest {
         all.put("f3", refused);
 
         Proxy merged = proxy(states(all), "consul-0", "consul-0>consul-1:8300");
+        assertThat(cuts(states(all), "consul-0", "consul-0>consul-1:8300"))
+                .as("a refusal gets through")
+                .isEmpty();
+        assertThat(cuts(states(all), "consul-1", "consul-1>consul-0:8300")).hasSize(2);
         all.remove("f1");
         Proxy healed = proxy(states(all), "consul-0", "consul-0>consul-1:8300");
 
         assertThat(merged.enabled()).isFalse();
-        assertThat(merged.toxics()).hasSize(4);
+        assertThat(merged.toxics()).hasSize(2);
         assertThat(healed.enabled()).isFalse();
         assertThat(healed.toxics()).extracting(Toxic::attributes).containsOnly(Map.of("latency", 200L, "jitter", 50L));
         assertThat(proxy(states(all), "consul-1", "consul-1>consul-0:8300").enabled())
@@ -160,7 +159,7 @@ class LinkControlTest {
         Proxy proxy = proxy(states, "consul-0", "host>consul-0:8501");
         assertThat(proxy.listen()).isEqualTo("10.1.1.1:20010");
         assertThat(proxy.upstream()).isEqualTo("10.1.1.1:8501");
-        assertThat(proxy.toxics()).extracting(Toxic::stream).containsExactly("upstream");
+        assertThat(cuts(states, "consul-0", "host>consul-0:8501")).containsExactly("dport");
         assertThat(states.values())
                 .allSatisfy(node -> assertThat(node.outgoing()).isEmpty());
     }
@@ -196,6 +195,16 @@ class LinkControlTest {
         Map<String, NodeState> byName = new LinkedHashMap<>();
         control.desired(faults).forEach((node, state) -> byName.put(node.name(), state));
         return byName;
+    }
+
+    /** {@code dport} if the requests of a link are dropped, and {@code sport} if its answers are. */
+    private static List<String> cuts(Map<String, NodeState> states, String node, String link) {
+        String port = proxy(states, node, link).listen().replaceFirst(".*:", "");
+        return Stream.concat(node(states, node).incoming().stream(), node(states, node).outgoing().stream())
+                .map(rule -> rule.split(" ", -1))
+                .filter(words -> words[0].equals("tcp") && words[2].equals(port))
+                .map(words -> words[1])
+                .toList();
     }
 
     private static NodeState node(Map<String, NodeState> states, String name) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,7 +144,7 @@ class TaskRulesTest {
         TestingMachine machine = (TestingMachine) client.cluster.machines().get(6);
         String peer = client.cluster.machines().get(7).node().name();
         TaskOrder.ofNodes(
-                        client.cluster, Partition.oneWay(List.of(machine.node().name()), List.of(peer)))
+                        client.cluster, Partition.oneWay(List.of(machine.node().name()), List.of(peer)), Set.of())
                 .apply("f1");
 
         client.run("apply", "f1", machine.commands().get(0).split(" apply f1 ")[1]);

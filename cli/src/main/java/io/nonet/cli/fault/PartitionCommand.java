@@ -159,7 +159,7 @@ public final class PartitionCommand extends NetworkCommand {
     @Override
     protected void injected(Injections faults) {
         super.injected(faults);
-        if (faults.each().get(0).fault() instanceof NetworkFault) {
+        if (isolate == null && faults.each().get(0).fault() instanceof NetworkFault) {
             terminal.say("Tasks are not affected; --tasks cuts them off, too.");
         }
     }

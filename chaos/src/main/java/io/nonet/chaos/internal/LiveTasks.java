@@ -1,0 +1,93 @@
+package io.nonet.chaos.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/**
+ * The tasks that have a process on one machine at one moment, whatever Nomad knows of them.
+ *
+ * @param lines of {@code live-tasks.pl}
+ */
+public record LiveTasks(String node, Set<String> lines) {
+    /** The script knows how these start their tasks. */
+    public static final Set<String> DRIVERS = Set.of("docker", "exec", "java", "raw_exec");
+
+    private static final List<String> COMMAND = List.of("perl", "-e", script());
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Map<Cluster, List<LiveTasks>> AT_POWER_CUTS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    public LiveTasks {
+        lines = Set.copyOf(lines);
+    }
+
+    private static String script() {
+        try (InputStream script = LiveTasks.class.getResourceAsStream("live-tasks.pl")) {
+            return new String(requireNonNull(script).readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Empty if the machine is off.
+     *
+     * @throws MachineException if it may be up, and does not tell
+     */
+    public static Optional<LiveTasks> on(Machine machine) {
+        try {
+            return Optional.of(read(machine, machine.run(LIMIT, "cannot look at its tasks", COMMAND)));
+        } catch (MachineException e) {
+            if (machine.isUp() || machine.silence().isPresent()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static LiveTasks read(Machine machine, String output) {
+        return new LiveTasks(machine.node().name(), output.lines().collect(Collectors.toSet()));
+    }
+
+    /** Cuts a machine's power, and keeps which tasks that has ended. Nomad never learns whether they had done their work. */
+    public static void cutPower(Cluster cluster, Machine machine) {
+        machine.cutPower(COMMAND).ifPresent(output -> AT_POWER_CUTS
+                .computeIfAbsent(cluster, any -> new CopyOnWriteArrayList<>())
+                .add(read(machine, output)));
+    }
+
+    /** What ran on a node at each power cut by this process, oldest first. */
+    public static List<LiveTasks> atPowerCuts(Cluster cluster, String node) {
+        return AT_POWER_CUTS.getOrDefault(cluster, List.of()).stream()
+                .filter(cut -> cut.node.equals(node))
+                .toList();
+    }
+
+    public boolean runs(String allocation, String task) {
+        return lines.contains(allocation + "/" + task);
+    }
+
+    public boolean runsAnyOf(String allocation) {
+        return lines.stream().anyMatch(line -> line.startsWith(allocation + "/"));
+    }
+
+    /** Whether the client has got the allocation, and has not yet deleted its folder. */
+    public boolean has(String allocation) {
+        return lines.contains(allocation);
+    }
+}
