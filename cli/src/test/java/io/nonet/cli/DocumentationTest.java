@@ -126,7 +126,10 @@ class DocumentationTest {
     void theBlockForGradleIsThatOfTheTestedExample() throws IOException {
         String build = Files.readString(Path.of("../examples/gradle/build.gradle"));
 
-        assertThat(Files.readString(Path.of("../docs/library.md")))
-                .contains(build.substring(build.indexOf("tasks.withType")));
+        String block = build.substring(build.indexOf("tasks.withType"));
+
+        assertThat(Files.readString(Path.of("../docs/library.md"))).contains(block);
+        assertThat(Path.of("../jobs/src/main/resources/io/nonet/scenarios/workload/nonet.gradle"))
+                .hasContent(block);
     }
 }

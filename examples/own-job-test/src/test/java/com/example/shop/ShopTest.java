@@ -4,6 +4,7 @@ import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Chaos;
+import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.*;
@@ -19,8 +20,10 @@ class ShopTest {
         var shop = RunningJob.deploy(cluster, SHOP);
         var before = shop.runningIds();
         var old = cluster.leaders().nomad();
-        try (var off = Chaos.on(cluster).powerOff(old)) {
+        try (var traffic = shop.traffic("/");
+                var off = Chaos.on(cluster).powerOff(old)) {
             cluster.leaders().awaitNomadOtherThan(old);
+            assertThat(traffic).hasNoFailures();
             assertThat(shop.runningIds()).isEqualTo(before);
         }
     }
@@ -41,7 +44,7 @@ class ShopTest {
         var shop = RunningJob.deploy(cluster, SHOP);
         var before = shop.runningIds();
         try (var traffic = shop.traffic("/")) {
-            RunningJob.deploy(cluster, SHOP.withVariable("release", "2"));
+            shop.update(SHOP.withVariable("release", "2")).awaitHealthy();
             assertThat(traffic).hasNoFailures();
         }
         assertThat(shop.runningIds()).doesNotContainAnyElementsOf(before);
@@ -50,8 +53,11 @@ class ShopTest {
     @Test
     void theInvoicesAreSentOnceThoughTheirClientIsDrained(Cluster cluster) {
         var invoices = RunningJob.run(cluster, JobFile.read(Path.of("invoices.nomad.hcl")));
-        cluster.drain(invoices.anyClient());
+        var client = invoices.anyClient();
+        cluster.drain(client, DrainSpec.forced());
         invoices.awaitCompletion();
+        assertThat(invoices.allocations()).anyMatch(one -> !one.nodeName().equals(client.name()));
+        assertThat(invoices.logs()).containsOnlyOnce("sent");
         assertThat(invoices).hasCompletedAllocations(1);
     }
 
@@ -61,7 +67,9 @@ class ShopTest {
         var client = shop.anyClient();
         try (var cut = Chaos.on(cluster).isolate(client)) {
             shop.awaitHealthyWithout(client);
-            assertThat(shop).hasHealthyAllocations(3);
         }
+        shop.awaitHealthy();
+        assertThat(shop).hasHealthyAllocations(3).withoutOverlap();
+        assertThat(shop.runningOn(client)).isEmpty();
     }
 }

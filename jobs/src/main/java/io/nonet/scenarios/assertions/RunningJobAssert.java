@@ -3,9 +3,11 @@ package io.nonet.scenarios.assertions;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.health.ClientView;
+import io.nonet.jobs.internal.health.EarlyEnds;
 import io.nonet.jobs.internal.health.JobVersion;
-import io.nonet.jobs.internal.health.TaskProcesses;
 import io.nonet.jobs.internal.health.Uptime;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
@@ -17,6 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
@@ -33,16 +37,15 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
 
     /**
      * The job runs exactly this many allocations, and each of them passes all checks of the job's services. Allocations that Nomad has told
-     * to stop do not count, though they may still be finishing their work. Nor do those on a machine that a {@code MachineFault} has
-     * powered off, or on a client that Nomad has lost; for those see {@link #withoutOverlap}. Of other failures Nomad and Consul learn only
-     * after some seconds.
+     * to stop do not count, though they may still be finishing their work. Nor do those without a process, on a machine that is off or isolated,
+     * or on a client that Nomad has lost; for those see {@link #withoutOverlap}. Of a check that fails, Consul learns only at its next run.
      *
      * <p>It never waits for an allocation to get healthy. But it watches one that has not yet {@linkplain RunningJob#awaitHealthy stayed up}
      * for the rest of that time, and fails if it does not.
      */
     public RunningJobAssert hasHealthyAllocations(int count) {
         JobVersion version = version();
-        Uptime uptime = Uptime.forAssertion(version.model(), actual.cluster().timeline());
+        Uptime uptime = Uptime.forAssertion(version.model(), actual.cluster());
         AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(version, count, uptime));
         if (requireNonNull(unproven.get()).isEmpty()) {
             return this;
@@ -89,7 +92,16 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
 
     /** Returns what the allocations have yet to prove. */
     private Optional<String> requireHealthyNow(JobVersion version, int count, Uptime uptime) {
-        List<AllocationHealth> all = health(version);
+        List<AllocationHealth> byAgents = health(version);
+        ClientView view = new ClientView(
+                actual.cluster(),
+                version.model(),
+                byAgents.stream().map(AllocationHealth::allocation).toList());
+        List<AllocationHealth> all = byAgents.stream()
+                .map(one -> view.whyNotServing(one.allocation())
+                        .map(reason -> new AllocationHealth(one.allocation(), List.of(reason)))
+                        .orElse(one))
+                .toList();
         long healthy = all.stream().filter(AllocationHealth::isHealthy).count();
         if (healthy != count) {
             failWithMessage(
@@ -98,24 +110,40 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         }
         long running = all.stream()
                 .map(AllocationHealth::allocation)
-                .filter(RunningJob::isMeantToRunAndDoes)
+                .filter(one -> RunningJob.isMeantToRunAndDoes(one)
+                        && view.whyNotServing(one).isEmpty())
                 .count();
         if (running != count) {
             failWithMessage(
                     "Expected job %s to have %d healthy allocations and to run no other, but it runs %d:%n%s",
                     actual.id(), count, running, listed(all, AllocationHealth::toString));
         }
-        return uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
+        Optional<String> unproven = uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
+        if (unproven.isEmpty()) {
+            EarlyEnds.watch(
+                    actual.cluster(),
+                    version,
+                    all.stream()
+                            .filter(AllocationHealth::isHealthy)
+                            .map(AllocationHealth::allocation)
+                            .toList());
+        }
+        return unproven;
     }
 
     /**
      * A batch job is done: exactly this many allocations have completed, each once. The allocations of a {@code sysbatch} job all have the
      * same name, so they are told apart by their clients. An allocation that Nomad stopped before its end, as in a drain, does not
-     * count, although its status is {@code complete}. It fails while another copy of one that has completed may still run.
+     * count, although its status is {@code complete}. It fails while another copy of one that has completed still runs.
+     *
+     * <p>It waits until the clients that can do so have reported how their allocations have ended. It fails if it cannot be known whether one
+     * has done its work: its client is still cut off, or it has exited with 0 after Nomad had told it to stop.
      */
     public RunningJobAssert hasCompletedAllocations(int count) {
         JobVersion version = version();
-        List<Allocation> all = actual.allocations();
+        Reported reported = awaitReports(version);
+        List<Allocation> all = reported.allocations();
+        ClientView view = reported.view();
         Map<String, Long> completed = all.stream()
                 .filter(version::hasCompleted)
                 .collect(Collectors.groupingBy(version::instanceOf, TreeMap::new, Collectors.counting()));
@@ -125,19 +153,63 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     actual.id(), count, completed, listed(health(version), AllocationHealth::toString));
         }
         List<Allocation> again = all.stream()
-                .filter(one -> version.has(one) && completed.containsKey(version.instanceOf(one)) && mayRun(one))
+                .filter(one -> completed.containsKey(version.instanceOf(one)))
+                .filter(one -> view.runs(one)
+                        || (!one.isEnded()
+                                && one.desiredStatus().equals("run")
+                                && !one.clientStatus().equals("unknown")))
                 .toList();
         if (!again.isEmpty()) {
             failWithMessage(
                     "Expected job %s to have completed %d allocations, each once, but a copy still runs:%n%s",
                     actual.id(), count, listed(again, RunningJobAssert::describe));
         }
+        List<Allocation> unknown = all.stream()
+                .filter(one -> view.mostCompletions(one) > (version.hasCompleted(one) ? 1 : 0))
+                .toList();
+        if (!unknown.isEmpty()) {
+            failWithMessage(
+                    "Expected job %s to have completed %d allocations, each once, but it cannot be known how often these have done their work:%n%s",
+                    actual.id(), count, listed(unknown, RunningJobAssert::describeEnd));
+        }
         return this;
+    }
+
+    /** The allocations of one version. */
+    private record Reported(List<Allocation> allocations, ClientView view) {}
+
+    private Reported awaitReports(JobVersion version) {
+        Supplier<Reported> look = () -> {
+            List<Allocation> own =
+                    actual.allocations().stream().filter(version::has).toList();
+            return new Reported(own, new ClientView(actual.cluster(), version.model(), own));
+        };
+        Predicate<Reported> isComplete = seen -> seen.allocations().stream().noneMatch(seen.view()::awaitsReport);
+        Reported first = look.get();
+        try {
+            return isComplete.test(first)
+                    ? first
+                    : Polling.await("the clients' reports on job " + actual.id(), Polling.READY_AGAIN)
+                            .pollInterval(Duration.ofMillis(200))
+                            .pollInSameThread()
+                            .until(look::get, isComplete);
+        } catch (ConditionTimeoutException e) {
+            return look.get();
+        }
+    }
+
+    private static String describeEnd(Allocation allocation) {
+        boolean hasExited = allocation.taskStates().values().stream()
+                .anyMatch(task -> EventType.CLEAN_EXIT.isIn(task) && EventType.TOLD_TO_END.isIn(task));
+        return describe(allocation)
+                + (hasExited
+                        ? "; it exited with 0 after Nomad had told it to stop. Let it exit with another code if its work is not done"
+                        : "; its client has not reported how each run ended. If a fault keeps it from that, assert after the healing");
     }
 
     /**
      * No two allocations of the same name run at once, of whatever version, so a replaced allocation has neither kept running nor come back.
-     * One that is {@code unknown} or {@code lost} counts as running, unless its machine is off or has no process of it. Canaries do not
+     * What counts is a process on its machine, also for one that is {@code unknown} or {@code lost}. Canaries do not
      * count, nor do allocations that a client is stopping. Fails if the job's version has no allocations, not even ended ones, since that
      * would prove nothing.
      */
@@ -153,8 +225,12 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     "Expected job %s to run one allocation of each name, but it has no allocations%s",
                     actual.id(), all.isEmpty() ? "" : " of the version that was last submitted");
         }
+        ClientView view = new ClientView(actual.cluster(), version.model(), all);
         List<Allocation> overlapping = overlapping(
-                all.stream().filter(this::mayRun).toList(), version.model().isEverywhere());
+                all.stream()
+                        .filter(one -> view.runs(one) && !view.isStopping(one))
+                        .toList(),
+                version.model().isEverywhere());
         if (!overlapping.isEmpty()) {
             failWithMessage(
                     "Expected job %s to run one allocation of each name, but it runs:%n%s",
@@ -168,10 +244,6 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         Polling.await("the evaluation of job " + version.spec().id(), Polling.SOON)
                 .until(() -> version.history().evaluations().stream()
                         .noneMatch(one -> one.status().equals("pending") && one.createIndex() == version.index()));
-    }
-
-    private boolean mayRun(Allocation allocation) {
-        return RunningJob.isMeantToRunAndDoes(allocation) || TaskProcesses.mayRunUnseen(actual.cluster(), allocation);
     }
 
     /**
@@ -214,13 +286,12 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     }
 
     private static String describe(Allocation allocation) {
-        return "%s %s on %s: status %s, desired status %s%s"
+        return "%s %s on %s: status %s, desired status %s"
                 .formatted(
                         allocation.name(),
                         allocation.id(),
                         allocation.nodeName(),
                         allocation.clientStatus(),
-                        allocation.desiredStatus(),
-                        allocation.isRunning() ? "" : "; its machine has not stopped it");
+                        allocation.desiredStatus());
     }
 }

@@ -15,7 +15,7 @@ public final class ServiceTrafficAssert extends AbstractAssert<ServiceTrafficAss
     }
 
     /**
-     * All requests succeeded. Waits for the answers to current requests. Fails if there were no requests, since that would prove nothing; to
+     * All requests succeeded. Waits until each instance has had its chance to fail, and for the answers to current requests. Fails if there were no requests, since that would prove nothing; to
      * require a certain number, use {@link #hasGoodAnswers}.
      */
     public ServiceTrafficAssert hasNoFailures() {
@@ -36,9 +36,19 @@ public final class ServiceTrafficAssert extends AbstractAssert<ServiceTrafficAss
         return this;
     }
 
-    /** At least this many requests succeeded, which is enough traffic to notice a failure. */
+    /**
+     * At least this many requests succeeded, which is enough traffic to notice a failure.
+     *
+     * @throws IllegalArgumentException if the number is below 1, which would prove nothing
+     */
     public ServiceTrafficAssert hasGoodAnswers(int atLeast) {
         isNotNull();
+        if (atLeast < 1) {
+            throw new IllegalArgumentException("hasGoodAnswers(" + atLeast + ") always holds; expected at least 1");
+        }
+        if (actual.answersSince(Long.MIN_VALUE) < atLeast) {
+            actual.awaitAnswers();
+        }
         List<Answered> requests = actual.requests();
         long good = requests.stream().filter(answer -> !answer.isFailure()).count();
         if (good < atLeast) {

@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.observe.Redaction;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,11 +11,12 @@ import java.util.Optional;
  *
  * @param target where the request was sent, such as {@code nomad-client-0 10.83.7.17:24310}
  * @param startNanos start on the timeline
- * @param body the answer's body; empty without a good answer
+ * @param body the answer's body; of a bad answer only its start, in one line and with secrets masked
  * @param error such as {@code 502}, {@code timeout} or {@code no instance}; empty for a good answer
  */
 public record Answered(String target, long startNanos, Duration latency, String body, Optional<String> error) {
     private static final String NO_TARGET = "nobody";
+    private static final int START_OF_BODY = 300;
 
     public Answered {
         requireNonNull(target, "target");
@@ -26,6 +28,18 @@ public record Answered(String target, long startNanos, Duration latency, String 
     /** For a request that could not be sent, since Consul listed no instance. */
     static Answered withoutInstance(long startNanos) {
         return new Answered(NO_TARGET, startNanos, Duration.ZERO, "", Optional.of("no instance"));
+    }
+
+    /** Masks the whole body first, since no mask finds a secret that is cut. */
+    Answered shortenedIfFailed(Redaction redaction) {
+        if (!isFailure()) {
+            return this;
+        }
+        String line = redaction.apply(body).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        String start = line.codePointCount(0, line.length()) <= START_OF_BODY
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, START_OF_BODY)) + "…";
+        return new Answered(target, startNanos, latency, start, error);
     }
 
     long endNanos() {
@@ -41,7 +55,12 @@ public record Answered(String target, long startNanos, Duration latency, String 
         if (target.equals(NO_TARGET)) {
             return "at %.3f s, when Consul listed no instance".formatted(startNanos / 1e9);
         }
-        return "at %.3f s to %s: %s after %d ms"
-                .formatted(startNanos / 1e9, target, error.orElse("answered"), latency.toMillis());
+        return "at %.3f s to %s: %s after %d ms%s"
+                .formatted(
+                        startNanos / 1e9,
+                        target,
+                        error.orElse("answered"),
+                        latency.toMillis(),
+                        isFailure() && !body.isEmpty() ? ": " + body : "");
     }
 }

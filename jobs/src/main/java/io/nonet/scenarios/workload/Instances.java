@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * one does not count; the next query does not wait, and goes to the leader.
  */
 public final class Instances implements AutoCloseable {
-    /** {@link #close} waits for the query that is under way. */
+    /** A server that no longer answers is noticed after this, and the call's own time limit. */
     private static final Duration LONGEST_QUERY = Duration.ofSeconds(1);
     /** Pause between two queries, so that a burst of changes needs only a few. */
     private static final Duration PAUSE = Duration.ofMillis(10);
@@ -123,6 +123,6 @@ public final class Instances implements AutoCloseable {
     /** Stops the queries. Results stay available. */
     @Override
     public void close() {
-        polling.close();
+        polling.interrupt();
     }
 }

@@ -90,7 +90,8 @@ public record JobFile(
      * Reads a user's job file. It may call {@code file()} and similar functions for files in its Git repository, or else in the working folder or its own. Variables such as
      * {@code NOMAD_VAR_count=2} are taken from the environment.
      *
-     * @throws JobFileException if the file is missing, empty or binary, has more than 8 MB, or is a pipe, which could not be read a second time
+     * @throws JobFileException if the file is missing, empty or binary, has more than 8 MB, or is a pipe, which could not be read a second time;
+     *     or if Gradle runs the test, and would skip it after a change of the file
      */
     public static JobFile read(Path file) {
         if (Files.isDirectory(file)) {
@@ -103,6 +104,7 @@ public record JobFile(
         }
         try {
             ParserLimits.requireSize(file.toString(), Files.size(file));
+            GradleInputs.require(file);
             String hcl = TextDecoder.decode(Files.readAllBytes(file));
             if (hcl.isBlank()) {
                 throw new JobFileException(file + ": expected a job in HCL, found an empty file");

@@ -1,12 +1,10 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Chaos;
-import io.nonet.chaos.MachineFault;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.topology.NodeSpec;
@@ -78,13 +76,9 @@ record JobHealth(RunningJob job) {
                 .map(completion)
                 .toList();
         // The servers report their allocations as healthy for some more seconds.
-        List<String> poweredOff = Chaos.on(job.cluster()).active().stream()
-                .map(ActiveFault::fault)
-                .filter(MachineFault.class::isInstance)
-                .flatMap(fault -> fault.targets().stream())
-                .toList();
+        ClientView faults = new ClientView(job.cluster(), job.model(), List.of());
         return job.allocations().stream()
-                .map(allocation -> allocation.isRunning() && poweredOff.contains(allocation.nodeName())
+                .map(allocation -> allocation.isRunning() && faults.isOff(allocation)
                         ? new AllocationHealth(allocation, List.of("its machine is off"))
                         : AllocationHealth.of(job, allocation, inConsul, instances, inNomad))
                 .toList();

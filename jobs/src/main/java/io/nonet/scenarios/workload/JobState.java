@@ -5,6 +5,7 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.PlacementFailure;
+import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.placement.Placement;
@@ -85,6 +86,25 @@ record JobState(
             return Optional.of("it is stopped");
         }
         return lackOfInstances().or(this::unhealthy).or(this::unfinishedDeployment);
+    }
+
+    /** Empty if the machines agree: each instance has its processes, and no other copy has any, except on the clients that are left out. */
+    Optional<String> lackOnMachines() {
+        List<Allocation> relevant = allocations().stream()
+                .filter(one -> !without.contains(one.nodeName()))
+                .toList();
+        List<Allocation> instances =
+                live().stream().map(AllocationHealth::allocation).toList();
+        ClientView view = new ClientView(job.cluster(), version.model(), relevant);
+        for (Allocation one : relevant) {
+            Optional<String> lack = instances.contains(one)
+                    ? view.whyNotServing(one)
+                    : Optional.of("this copy still runs").filter(any -> view.runs(one));
+            if (lack.isPresent()) {
+                return Optional.of(one.name() + " " + one.id() + " on " + one.nodeName() + ": " + lack.get());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Empty if this many instances are healthy, and no other runs. */

@@ -14,6 +14,7 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.ExecResult;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.junit.Story;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Base64;
@@ -131,6 +132,12 @@ record JobTasks(RunningJob job) {
             List.of("/bin/sh", "-c", "exec \"$@\"", "sh").forEach(words::add);
         }
         command.forEach(words::add);
+        // Without the arguments, which may have a secret.
+        new Story(job.cluster().timeline())
+                .step(
+                        "on " + allocation.nodeName() + ": " + command.get(0) + " in task " + task + " of "
+                                + allocation.name(),
+                        () -> {});
         List<String> frames = job.nomad()
                 .withCallTimeout(limit)
                 .api()

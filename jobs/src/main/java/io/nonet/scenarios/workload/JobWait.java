@@ -5,12 +5,19 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
+import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.Setback;
+import io.nonet.jobs.internal.health.Setback.Limit;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.StartWatch.StoppedTask;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,7 +37,10 @@ final class JobWait {
     private final RunningJob job;
     private final Consumer<String> warnings;
     private final StartWatch watch;
-    private final Standstill standstill = new Standstill();
+    private final Limit limitBy;
+    /** When it first saw the setback that still lasts. */
+    private final Map<Setback, Long> since = new EnumMap<>(Setback.class);
+
     private final Set<String> warned = new HashSet<>();
     private Set<String> without = Set.of();
     private boolean withChecks;
@@ -41,7 +51,8 @@ final class JobWait {
     private Optional<String> lastLack = Optional.empty();
 
     /** @param warnings gets each task that ends and each placement that fails, while Nomad may still recover */
-    JobWait(RunningJob job, Consumer<String> warnings) {
+    JobWait(RunningJob job, Limit limitBy, Consumer<String> warnings) {
+        this.limitBy = limitBy;
         this.job = job;
         this.warnings = warnings;
         this.watch = new StartWatch(job, warnings);
@@ -137,7 +148,7 @@ final class JobWait {
                     .forEach(endedBefore::add);
         }
         try {
-            watch.look(state, task -> isFinal(task, state));
+            watch.look(state, limitBy, task -> counts(task, state));
         } catch (TaskEndedException e) {
             throw state.deployment().isPresent() && state.revertsByItself()
                     ? new TaskEndedException(
@@ -148,7 +159,31 @@ final class JobWait {
         state.unplaced().stream().filter(warned::add).map(this::masked).forEach(warnings);
         return state.deployment()
                 .flatMap(JobWait::halt)
-                .or(() -> expectsFailure ? Optional.empty() : standstill.look(state));
+                .or(() -> expectsFailure
+                        ? Optional.empty()
+                        : lasting(Standstill.of(state).or(() -> isolatedCopy(state))));
+    }
+
+    private Optional<Standstill> isolatedCopy(JobState state) {
+        ClientView faults = new ClientView(job.cluster(), state.version().model(), List.of());
+        return state.allocations().stream()
+                .filter(one ->
+                        withChecks && one.clientStatus().matches("lost|unknown") && !without.contains(one.nodeName()))
+                .filter(faults::isIsolated)
+                .map(one -> new Standstill(
+                        Setback.ISOLATED_COPY,
+                        one.nodeName() + " is cut off, and keeps its tasks; awaitHealthyWithout leaves it out"))
+                .findFirst();
+    }
+
+    /** Its reason, once it has lasted for long enough. */
+    private Optional<String> lasting(Optional<Standstill> found) {
+        Timeline timeline = job.cluster().timeline();
+        since.keySet().retainAll(found.map(Standstill::setback).stream().toList());
+        return found.filter(one -> one.setback()
+                        .endsWait(
+                                timeline.since(since.computeIfAbsent(one.setback(), any -> timeline.nanos())), limitBy))
+                .map(Standstill::reason);
     }
 
     private static Optional<String> halt(Deployment deployment) {
@@ -162,8 +197,8 @@ final class JobWait {
         return Optional.empty();
     }
 
-    /** Whether a task that looks given up ends the wait. Where Nomad's next attempt may well succeed, {@link Standstill} decides. */
-    private boolean isFinal(StoppedTask task, JobState state) {
+    /** Whether the setback of a task is one of this wait. Where Nomad's next attempt may well succeed, only a {@link Standstill} is. */
+    private boolean counts(StoppedTask task, JobState state) {
         Allocation allocation = task.allocation();
         if (expectsFailure) {
             return false;

@@ -1,31 +1,45 @@
 package io.nonet.scenarios.workload;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
-import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.health.ClientView;
+import io.nonet.jobs.internal.health.EarlyEnds;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.Setback.Limit;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
-import io.nonet.observe.Timeline;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The waits of a {@link RunningJob}: what each is for, and its usual limit. */
-record JobWaits(RunningJob job) {
+record JobWaits(RunningJob job, Limit limitBy) {
     /** Nomad's default {@code progress_deadline}. */
     static final Duration LONG_LIMIT = Duration.ofMinutes(10);
     /** Nomad takes up to half a minute to miss a client, and as long again to reschedule. */
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
+
+    /** For waits with their usual limits. */
+    JobWaits(RunningJob job) {
+        this(job, Limit.USUAL);
+    }
+
+    /** For waits whose limit the caller has chosen. */
+    static JobWaits limited(RunningJob job) {
+        return new JobWaits(job, Limit.OF_CALLER);
+    }
 
     Duration deploymentLimit() {
         return LONG_LIMIT.plus(new JobTimes(job.spec()).startLimit());
@@ -35,14 +49,14 @@ record JobWaits(RunningJob job) {
     Duration healthLimit() {
         int count = job.model().groups().stream().mapToInt(GroupBlock::count).sum();
         return RECOVERY_LIMIT
-                .plus(Uptime.forWait(job.model(), job.cluster().timeline()).limit())
+                .plus(Uptime.forWait(job.model(), job.cluster()).limit())
                 .plus(new JobTimes(job.spec()).minHealthyTime().multipliedBy(count));
     }
 
     /** Promotes healthy canaries, as an operator would. */
     void deployed(Duration limit) {
         long version = JobVersion.current(job.cluster(), job.spec()).number();
-        Function<JobState, Optional<String>> lack = staying(job.cluster(), Uptime::forWait, JobState::lackOfHealth);
+        Function<JobState, Optional<String>> lack = lackOfHealth();
         step(
                 newWait().withChecks().ofNewJob(),
                 "version " + version + " of job " + job.id() + " is deployed",
@@ -55,7 +69,8 @@ record JobWaits(RunningJob job) {
 
     void healthy(Set<String> without, Duration limit) {
         requireAllocations();
-        Function<JobState, Optional<String>> lack = staying(job.cluster(), Uptime::forWait, JobState::lackOfHealth);
+        without.forEach(this::requireRanOn);
+        Function<JobState, Optional<String>> lack = lackOfHealth();
         String what =
                 "job " + job.id() + " is healthy" + (without.isEmpty() ? "" : " without " + String.join(", ", without));
         step(newWait().withChecks().without(without), what, limit, state -> {
@@ -67,16 +82,39 @@ record JobWaits(RunningJob job) {
         });
     }
 
+    private void requireRanOn(String client) {
+        List<Allocation> all = Polling.await("the allocations of job " + job.id(), RECOVERY_LIMIT)
+                .until(job::allocations, any -> true);
+        if (all.stream().noneMatch(one -> one.nodeName().equals(client))) {
+            throw new IllegalArgumentException(
+                    "Job " + job.id() + " has never had an allocation on " + client
+                            + ", so this wait would prove nothing. Pass what anyClient() has returned before the fault, or use awaitHealthy().");
+        }
+    }
+
+    private Function<JobState, Optional<String>> lackOfHealth() {
+        Function<JobState, Optional<String>> byAgents =
+                staying(model -> Uptime.forWait(model, job.cluster()), JobState::lackOfHealth);
+        return state -> {
+            Optional<String> lack = byAgents.apply(state).or(state::lackOnMachines);
+            if (lack.isEmpty()) {
+                EarlyEnds.watch(
+                        job.cluster(),
+                        state.version(),
+                        state.live().stream().map(AllocationHealth::allocation).toList());
+            }
+            return lack;
+        };
+    }
+
     /** Adds to a condition that the allocations have stayed up. Each version has its own time. */
     static Function<JobState, Optional<String>> staying(
-            Cluster cluster,
-            BiFunction<JobModel, Timeline, Uptime> measure,
-            Function<JobState, Optional<String>> lack) {
+            Function<JobModel, Uptime> measure, Function<JobState, Optional<String>> lack) {
         Map<Long, Uptime> byVersion = new HashMap<>();
         return state -> {
             JobVersion version = state.version();
             Optional<String> unproven = byVersion
-                    .computeIfAbsent(version.index(), any -> measure.apply(version.model(), cluster.timeline()))
+                    .computeIfAbsent(version.index(), any -> measure.apply(version.model()))
                     .look(
                             state.all(),
                             AllocationHealth::allocation,
@@ -141,20 +179,25 @@ record JobWaits(RunningJob job) {
     Allocation anyAllocation(boolean orCompleted, Duration limit) {
         requireAllocations();
         Function<JobState, Optional<Allocation>> first = state -> {
-            Predicate<Allocation> runs = one -> state.version().has(one) && RunningJob.isMeantToRunAndDoes(one);
+            List<Allocation> running = state.allocations().stream()
+                    .filter(one -> state.version().has(one) && RunningJob.isMeantToRunAndDoes(one))
+                    .toList();
+            ClientView view = new ClientView(job.cluster(), state.version().model(), running);
+            Predicate<Allocation> runs =
+                    one -> running.contains(one) && view.whyNotRunning(one).isEmpty();
             return state.allocations().stream()
                     .filter(runs.or(one -> orCompleted && state.version().hasCompleted(one)))
                     .min(Comparator.comparing(Allocation::nodeName).thenComparing(Allocation::name));
         };
-        JobState found = newWait()
-                .until(
-                        "job " + job.id() + " has a running allocation",
-                        limit,
-                        state -> first.apply(state).isPresent()
-                                ? Optional.empty()
-                                : Optional.of("no allocation of version "
-                                        + state.version().number() + " runs"));
-        return first.apply(found).orElseThrow();
+        AtomicReference<Optional<Allocation>> found = new AtomicReference<>(Optional.empty());
+        newWait().until("job " + job.id() + " has a running allocation", limit, state -> {
+            Optional<Allocation> now = first.apply(state);
+            found.set(now);
+            return now.isPresent()
+                    ? Optional.empty()
+                    : Optional.of("no allocation of version " + state.version().number() + " runs");
+        });
+        return requireNonNull(found.get()).orElseThrow();
     }
 
     /** Callers reach any version, and need no Nomad. So that is asked only if there is no instance. */
@@ -178,7 +221,7 @@ record JobWaits(RunningJob job) {
     }
 
     private JobWait newWait() {
-        return new JobWait(job, new Story(job.cluster().timeline())::warn);
+        return new JobWait(job, limitBy, new Story(job.cluster().timeline())::warn);
     }
 
     private JobState step(JobWait wait, String what, Duration limit, Function<JobState, Optional<String>> lack) {

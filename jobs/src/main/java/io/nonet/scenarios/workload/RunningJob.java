@@ -11,6 +11,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
@@ -35,7 +36,8 @@ import java.util.stream.Collectors;
  *
  * <p>Waits and assertions are about the job as it was last submitted or scaled, through this object or in any other way. Allocations of
  * earlier versions never satisfy them, and a rollback fails them. A wait that can no longer succeed throws a {@link TaskEndedException} with
- * the cause, and one that reaches its limit a {@link org.awaitility.core.ConditionTimeoutException} with what it saw last. Methods that only
+ * the cause, and one that reaches its limit a {@link org.awaitility.core.ConditionTimeoutException} with what it saw last. With its usual limit a wait also ends
+ * once it is unlikely to succeed, and with one of your own only if it cannot. Methods that only
  * look, such as {@link #running} and {@link #healthy}, return the allocations of all versions.
  *
  * @param spec the version with which this object was made
@@ -85,7 +87,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     /** The same with another limit than ten minutes and the job's {@code healthy_deadline}. It counts from the submission. */
     public static RunningJob deploy(Cluster cluster, JobFile file, Duration limit) {
         RunningJob job = runLasting(cluster, file);
-        new JobWaits(job).deployed(limit);
+        JobWaits.limited(job).deployed(limit);
         return job;
     }
 
@@ -99,25 +101,34 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     }
 
     /**
-     * Waits until the job has the allocations that Nomad wants, its deployment has succeeded, and all have stayed healthy: checks for {@code
-     * min_healthy_time}, and tasks for at least 12 s, too. The job gets three minutes besides that time. Nomad and Consul notice a failure
-     * only after some seconds, so after one use {@link #awaitHealthyWithout}. Canaries need {@link #promote} first.
+     * Waits until the job has the allocations that Nomad wants, its deployment has succeeded, and all have been healthy for their {@code
+     * min_healthy_time}, and no other copy has a process. The job gets three minutes besides that time. During a fault of a client use {@link
+     * #awaitHealthyWithout}. Canaries need {@link #promote} first.
+     *
+     * <p>A task that ends by itself within 12 s of its start fails a test of the JUnit extension at that test's end. Elsewhere this waits
+     * for the 12 s.
      */
     public void awaitHealthy() {
-        awaitHealthy(new JobWaits(this).healthLimit());
+        JobWaits waits = new JobWaits(this);
+        waits.healthy(Set.of(), waits.healthLimit());
     }
 
     public void awaitHealthy(Duration limit) {
-        new JobWaits(this).healthy(Set.of(), limit);
+        JobWaits.limited(this).healthy(Set.of(), limit);
     }
 
-    /** The same, and none of them is on this client. A copy there may still run, which the assertion {@code withoutOverlap} finds. */
+    /**
+     * The same, and none of them is on this client. A copy there may still run, which the assertion {@code withoutOverlap} finds.
+     *
+     * @throws IllegalArgumentException if the job has never had an allocation there
+     */
     public void awaitHealthyWithout(NodeSpec client) {
-        awaitHealthyWithout(client, new JobWaits(this).healthLimit());
+        JobWaits waits = new JobWaits(this);
+        waits.healthy(Set.of(client.name()), waits.healthLimit());
     }
 
     public void awaitHealthyWithout(NodeSpec client, Duration limit) {
-        new JobWaits(this).healthy(Set.of(client.name()), limit);
+        JobWaits.limited(this).healthy(Set.of(client.name()), limit);
     }
 
     /**
@@ -127,11 +138,11 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      * @throws IllegalStateException if it is of another type, or periodic or parameterized; see {@link #dispatch}
      */
     public void awaitCompletion() {
-        awaitCompletion(JobWaits.LONG_LIMIT);
+        new JobWaits(this).completed(JobWaits.LONG_LIMIT);
     }
 
     public void awaitCompletion(Duration limit) {
-        new JobWaits(this).completed(limit);
+        JobWaits.limited(this).completed(limit);
     }
 
     /**
@@ -141,11 +152,13 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      * @throws TaskEndedException if the deployment ends in another way
      */
     public RunningJob awaitRollback() {
-        return awaitRollback(new JobWaits(this).deploymentLimit());
+        JobWaits waits = new JobWaits(this);
+        waits.rolledBack(waits.deploymentLimit());
+        return current();
     }
 
     public RunningJob awaitRollback(Duration limit) {
-        new JobWaits(this).rolledBack(limit);
+        JobWaits.limited(this).rolledBack(limit);
         return current();
     }
 
@@ -155,22 +168,27 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      * @throws IllegalStateException if the version has no canaries
      */
     public RunningJob promote() {
-        return promote(new JobWaits(this).deploymentLimit());
+        JobWaits waits = new JobWaits(this);
+        waits.promoted(waits.deploymentLimit());
+        return this;
     }
 
     public RunningJob promote(Duration limit) {
-        new JobWaits(this).promoted(limit);
+        JobWaits.limited(this).promoted(limit);
         return this;
     }
 
     /** A client on which the job runs; waits up to 80 s until there is one. */
     public NodeSpec anyClient() {
-        return anyClient(WorkloadStory.GET_HEALTHY);
+        return cluster.topology()
+                .node(new JobWaits(this)
+                        .anyAllocation(false, WorkloadStory.GET_HEALTHY)
+                        .nodeName());
     }
 
     public NodeSpec anyClient(Duration limit) {
         return cluster.topology()
-                .node(new JobWaits(this).anyAllocation(false, limit).nodeName());
+                .node(JobWaits.limited(this).anyAllocation(false, limit).nodeName());
     }
 
     /**
@@ -180,18 +198,31 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      * @throws IllegalStateException if the job has no such service
      */
     public ServiceTraffic traffic(String path) {
-        // Nomad goes by the agents, which may tell the servers later.
-        return traffic(path, AgentsView.KNOWN_TO_SERVERS);
+        return traffic(TrafficRequest.of("GET", path));
     }
 
     /** The same with another limit than 50 s for that instance. */
     public ServiceTraffic traffic(String path, Duration limit) {
+        return traffic(TrafficRequest.of("GET", path), limit);
+    }
+
+    /** The same with a method, headers or a check of the answers' bodies. */
+    public ServiceTraffic traffic(TrafficRequest request) {
+        // Nomad goes by the agents, which may tell the servers later.
+        return traffic(request, new JobWaits(this), AgentsView.KNOWN_TO_SERVERS);
+    }
+
+    public ServiceTraffic traffic(TrafficRequest request, Duration limit) {
+        return traffic(request, JobWaits.limited(this), limit);
+    }
+
+    private ServiceTraffic traffic(TrafficRequest request, JobWaits waits, Duration limit) {
         String service = services().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Job " + id()
                         + " registers no service in Consul; a Trial also sends requests to those in Nomad"));
-        new JobWaits(this).passing(service, limit);
-        ServiceTraffic traffic = ServiceTraffic.discovering(cluster, service, path);
+        waits.passing(service, limit);
+        ServiceTraffic traffic = ServiceTraffic.discovering(cluster, service, request);
         try {
             Polling.await("an answer of " + service, Polling.SOON)
                     .until(() -> !traffic.requests().isEmpty());
@@ -206,15 +237,34 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
         return spec.id();
     }
 
-    /** Submits a changed copy of {@link #spec}. Returns before allocations are placed. */
+    /**
+     * Submits a changed copy of {@link #spec}. Returns before allocations are placed.
+     *
+     * @throws IllegalArgumentException if Nomad has that version already
+     */
     public RunningJob change(UnaryOperator<JobSpec> change) {
-        return run(cluster, change.apply(spec));
+        return submitOther(change.apply(spec));
+    }
+
+    /** After a rollback, the version that Nomad has restored is another than the one that was last submitted. */
+    private RunningJob submitOther(JobSpec next) {
+        JobVersion before = JobVersion.current(cluster, next);
+        boolean isChange =
+                before.isGone() || before.isStopped() || before.rollback().isPresent();
+        RunningJob submitted = run(cluster, next);
+        if (!isChange && JobVersion.current(cluster, next).index() == before.index()) {
+            throw new IllegalArgumentException(
+                    "Job " + next.id() + " is the same as version " + before.number()
+                            + ", so Nomad updates nothing. Change a variable or the file; RunningJob.run submits it all the same.");
+        }
+        return submitted;
     }
 
     /**
      * Plans and submits a new version. Returns before allocations are placed: {@code job.update(next).awaitHealthy()}.
      *
      * @throws JobFileException if the file is wrong or of another job, or the clients cannot run the job
+     * @throws IllegalArgumentException if Nomad has that version already
      */
     public RunningJob update(JobFile file) {
         JobSpec next = PlannedJob.plan(cluster, file).spec();
@@ -222,13 +272,14 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
             throw new JobFileException(file.name() + ": expected job " + id() + " in namespace " + spec.namespace()
                     + ", found " + next.id() + " in " + next.namespace() + "; use RunningJob.run for another job");
         }
-        return run(cluster, next);
+        return submitOther(next);
     }
 
     /**
      * Changes the count of the job's only group. Returns before allocations are placed or stopped: {@code job.scale(5).awaitHealthy()}.
      *
      * @throws IllegalStateException if it has several groups
+     * @throws IllegalArgumentException if it has that count already
      * @throws ApiException if Nomad refuses it, as during a deployment, or beyond the limits of the group's {@code scaling}
      */
     public RunningJob scale(int count) {
@@ -243,6 +294,10 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
 
     /** The same for one of several groups. */
     public RunningJob scale(String group, int count) {
+        if (current().model.groups().stream().anyMatch(one -> one.name().equals(group) && one.count() == count)) {
+            throw new IllegalArgumentException("Group " + group + " of job " + id() + " has the count " + count
+                    + " already, so Nomad would scale nothing");
+        }
         JobSubmission submission = nomad().jobs().scale(id(), group, count, "scaled by a test");
         JobVersion.choose(cluster, submission.jobModifyIndex());
         return current();
@@ -413,13 +468,22 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
         return nomad().jobs().history(id()).allocations();
     }
 
-    /** The allocations that run and should run. */
+    /** The allocations that run and should run by Nomad's word, without those on a machine whose power a fault has cut. */
     public List<Allocation> running() {
-        return allocations().stream().filter(RunningJob::isMeantToRunAndDoes).toList();
+        ClientView faults = new ClientView(cluster, model, List.of());
+        return allocations().stream()
+                .filter(one -> isMeantToRunAndDoes(one) && !faults.isOff(one))
+                .toList();
     }
 
+    /** The ids of those, as far as their machines have their processes. */
     public Set<String> runningIds() {
-        return running().stream().map(Allocation::id).collect(Collectors.toUnmodifiableSet());
+        List<Allocation> running = running();
+        ClientView view = new ClientView(cluster, model, running);
+        return running.stream()
+                .filter(one -> view.whyNotRunning(one).isEmpty())
+                .map(Allocation::id)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     public List<Allocation> runningOn(NodeSpec client) {

@@ -46,22 +46,26 @@ final class ServiceClient {
     }
 
     Answered request(long start, LongSupplier nanos) {
+        return request(TrafficRequest.GET, start, nanos);
+    }
+
+    /** The result has the whole body, also of a bad answer. */
+    Answered request(TrafficRequest what, long start, LongSupplier nanos) {
         Optional<Target> target = nextTarget.get();
         if (target.isEmpty()) {
             return Answered.withoutInstance(start);
         }
         String body = "";
         Optional<String> error = Optional.empty();
-        Request get = new Request.Builder()
-                .url(target.get().url())
+        Request request = what.to(target.get().url())
                 .header("Connection", isRelayed ? "close" : "Keep-Alive")
                 .build();
-        try (var response = http.newCall(get).execute()) {
-            String read = response.body().string();
-            if (response.isSuccessful()) {
-                body = read;
-            } else {
+        try (var response = http.newCall(request).execute()) {
+            body = response.body().string();
+            if (!response.isSuccessful()) {
                 error = Optional.of(Integer.toString(response.code()));
+            } else if (!what.accepts(body)) {
+                error = Optional.of("unexpected body");
             }
         } catch (IOException e) {
             error = Optional.of(Relay.reason(e));

@@ -15,11 +15,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,8 +46,19 @@ public final class ServiceTraffic implements AutoCloseable {
     /** The clients that wait for an answer, with the start of their request. */
     private final Map<String, Long> waiting = new ConcurrentHashMap<>();
 
+    /** How many requests it takes until each instance has got one; 0 for the caller's own clients. */
+    private final IntSupplier round;
+
+    private volatile boolean isClosed;
+
     private ServiceTraffic(
-            String service, Timeline timeline, Duration pause, List<Client> clients, Runnable stopDiscovery) {
+            String service,
+            Timeline timeline,
+            Duration pause,
+            List<Client> clients,
+            IntSupplier round,
+            Runnable stopDiscovery) {
+        this.round = round;
         this.service = service;
         this.timeline = timeline;
         this.stopDiscovery = stopDiscovery;
@@ -60,7 +73,9 @@ public final class ServiceTraffic implements AutoCloseable {
             String service,
             Supplier<Optional<Target>> nextTarget,
             Optional<Relay> relay,
+            TrafficRequest request,
             Timeline timeline,
+            IntSupplier instances,
             Runnable stopDiscovery) {
         this(
                 service,
@@ -68,9 +83,22 @@ public final class ServiceTraffic implements AutoCloseable {
                 PAUSE,
                 Stream.generate(() -> new ServiceClient(nextTarget, relay, ServiceClient.CALL_TIMEOUT))
                         .limit(CLIENTS)
-                        .<Client>map(client -> start -> client.request(start, timeline::nanos))
+                        .<Client>map(client -> new HttpClient(client, request, timeline))
                         .toList(),
+                () -> Math.max(CLIENTS, instances.getAsInt()),
                 stopDiscovery);
+    }
+
+    private record HttpClient(ServiceClient client, TrafficRequest what, Timeline timeline) implements Client {
+        @Override
+        public Answered request(long startNanos) {
+            return client.request(what, startNanos, timeline::nanos).shortenedIfFailed(timeline.redaction());
+        }
+
+        @Override
+        public String operation() {
+            return what.method().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** A client of a service, in any protocol. */
@@ -99,7 +127,7 @@ public final class ServiceTraffic implements AutoCloseable {
      * @param pause between a client's answer and its next request
      */
     public static ServiceTraffic of(String service, List<Client> clients, Duration pause, Timeline timeline) {
-        return new ServiceTraffic(service, timeline, pause, clients, () -> {});
+        return new ServiceTraffic(service, timeline, pause, clients, () -> 0, () -> {});
     }
 
     /** Like {@link #discovering(Cluster, String, String)}, with the path {@code /}. */
@@ -114,6 +142,11 @@ public final class ServiceTraffic implements AutoCloseable {
      * @param path the path to request, such as {@code /health}
      */
     public static ServiceTraffic discovering(Cluster cluster, String service, String path) {
+        return discovering(cluster, service, TrafficRequest.of("GET", path));
+    }
+
+    static ServiceTraffic discovering(Cluster cluster, String service, TrafficRequest request) {
+        cluster.timeline().keepSecret(request.secrets());
         Relay relay = Relay.start(cluster);
         try {
             Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
@@ -122,13 +155,21 @@ public final class ServiceTraffic implements AutoCloseable {
                 List<ServiceInstance> passing = instances.now();
                 return passing.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(Target.of(passing.get((int) (turn.getAndIncrement() % passing.size())), path));
+                        : Optional.of(Target.of(
+                                passing.get((int) (turn.getAndIncrement() % passing.size())), request.path()));
             };
-            return new ServiceTraffic(service, nextTarget, Optional.of(relay), cluster.timeline(), () -> {
-                try (relay) {
-                    instances.close();
-                }
-            });
+            return new ServiceTraffic(
+                    service,
+                    nextTarget,
+                    Optional.of(relay),
+                    request,
+                    cluster.timeline(),
+                    () -> instances.now().size(),
+                    () -> {
+                        try (relay) {
+                            instances.close();
+                        }
+                    });
         } catch (RuntimeException | Error e) {
             relay.close();
             throw e;
@@ -138,7 +179,8 @@ public final class ServiceTraffic implements AutoCloseable {
     /** Clients of a load balancer at this address of the host, such as {@code http://127.0.0.1:32768/}. */
     public static ServiceTraffic at(URI loadBalancer, String service, Timeline timeline) {
         Target target = new Target(loadBalancer.getAuthority(), loadBalancer.toString());
-        return new ServiceTraffic(service, () -> Optional.of(target), Optional.empty(), timeline, () -> {});
+        return new ServiceTraffic(
+                service, () -> Optional.of(target), Optional.empty(), TrafficRequest.GET, timeline, () -> 1, () -> {});
     }
 
     private void send(String name, Client client) {
@@ -168,8 +210,21 @@ public final class ServiceTraffic implements AutoCloseable {
                 answer.error()));
     }
 
-    /** Waits until the requests that are under way now have ended. Those without an answer fail after 3 s. */
+    /**
+     * Waits until each instance has got one more request, and all that are under way then have ended. So an instance that has just stopped
+     * answering is noticed. Requests without an answer fail after 3 s.
+     */
     public void awaitAnswers() {
+        long begin = timeline.nanos();
+        int needed = round.getAsInt();
+        await(
+                        "a request to each instance",
+                        ServiceClient.CALL_TIMEOUT.multipliedBy(needed).plus(SOON))
+                .until(() -> isClosed
+                        || requests.stream()
+                                        .filter(one -> one.startNanos() >= begin)
+                                        .count()
+                                >= needed);
         Map<String, Long> now = Map.copyOf(waiting);
         await("answers to " + now.size() + " requests", ServiceClient.CALL_TIMEOUT.plus(SOON))
                 .until(() -> Collections.disjoint(waiting.entrySet(), now.entrySet()));
@@ -224,7 +279,9 @@ public final class ServiceTraffic implements AutoCloseable {
     /** The number of answers with this beginning, to requests that started after this moment of the timeline. */
     public long answersSince(long nanos, String beginning) {
         return requests.stream()
-                .filter(answer -> answer.startNanos() > nanos && answer.body().startsWith(beginning))
+                .filter(answer -> !answer.isFailure()
+                        && answer.startNanos() > nanos
+                        && answer.body().startsWith(beginning))
                 .count();
     }
 
@@ -244,6 +301,7 @@ public final class ServiceTraffic implements AutoCloseable {
     /** Stops the clients, and waits for their last answers. Safe to repeat. */
     @Override
     public void close() {
+        isClosed = true;
         try {
             sending.close();
         } finally {

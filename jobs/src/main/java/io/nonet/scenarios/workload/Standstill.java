@@ -6,56 +6,48 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.jobs.internal.health.JobVersion;
-import io.nonet.observe.Timeline;
-import java.time.Duration;
+import io.nonet.jobs.internal.health.Setback;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells when a job lacks allocations that Nomad will never start. In doubt it does not, and the wait takes its time. Not thread-safe. */
-final class Standstill {
-    /** Nomad's watchers of deployments and drains act in batches, about once a second. */
-    private static final Duration TO_BE_SURE = Duration.ofSeconds(4);
-
-    /** A client tells the servers of new metadata within 10 s. */
-    private static final Duration TO_LEARN_METADATA = Duration.ofSeconds(15);
-
+/** Finds out that Nomad does nothing about the allocations that a job lacks. In doubt it finds nothing. */
+record Standstill(Setback setback, String reason) {
     /** A client finds these some time after its start, and again every 15 to 30 s. */
     private static final Pattern FINGERPRINTED = Pattern.compile("missing drivers|attr\\.(consul|vault|driver)|CSI");
 
-    private OptionalLong since = OptionalLong.empty();
-
-    /** Takes the next look. Returns the reason once nothing has been under way for some seconds. */
-    Optional<String> look(JobState state) {
-        Optional<String> reason = reason(state);
-        Timeline timeline = state.job().cluster().timeline();
-        since = reason.isEmpty() ? OptionalLong.empty() : OptionalLong.of(since.orElse(timeline.nanos()));
-        Duration needed = constraints(state).anyMatch(one -> one.contains("${meta.")) ? TO_LEARN_METADATA : TO_BE_SURE;
-        return reason.filter(any -> timeline.since(since.getAsLong()).compareTo(needed) >= 0);
-    }
-
-    private static Optional<String> reason(JobState state) {
+    static Optional<Standstill> of(JobState state) {
         if (state.hasPendingEvaluation() || state.allocations().stream().anyMatch(Standstill::isOnItsWay)) {
             return Optional.empty();
         }
-        if (!state.unplaced().isEmpty()) {
-            return areClientsSettled(state) && !mayGetRoom(state)
-                    ? Optional.of("no client can take it")
-                    : Optional.empty();
-        }
-        if (!isAbandoned(state) || !areClientsSettled(state)) {
+        boolean isUnplaced = !state.unplaced().isEmpty();
+        if (!(isUnplaced || isAbandoned(state)) || !areClientsSettled(state) || (isUnplaced && mayGetRoom(state))) {
             return Optional.empty();
         }
         List<String> ineligible = state.job().nomad().nodes().current().stream()
-                .filter(node -> !node.isEligible() && state.version().model().isEverywhere())
+                .filter(node -> !node.isEligible())
                 .map(NodeStub::name)
                 .toList();
+        if (isUnplaced) {
+            return Optional.of(new Standstill(whyUnplaced(state, !ineligible.isEmpty()), "no client can take it"));
+        }
         return Optional.of(
-                ineligible.isEmpty()
-                        ? "Nomad starts no further allocation"
-                        : "Nomad starts and updates no allocation on the ineligible " + String.join(", ", ineligible));
+                ineligible.isEmpty() || !state.version().model().isEverywhere()
+                        ? new Standstill(Setback.NO_PLAN, "Nomad starts no further allocation")
+                        : new Standstill(
+                                Setback.NO_ROOM,
+                                "Nomad starts and updates no allocation on the ineligible "
+                                        + String.join(", ", ineligible)));
+    }
+
+    private static Setback whyUnplaced(JobState state, boolean hasIneligible) {
+        if (constraints(state).anyMatch(one -> one.contains("${meta."))) {
+            return Setback.NO_METADATA;
+        }
+        boolean isFull = JobVersion.lastFailures(state.evaluations()).values().stream()
+                .anyMatch(failure -> failure.nodesExhausted() > 0);
+        return isFull || hasIneligible ? Setback.NO_ROOM : Setback.NO_PLAN;
     }
 
     private static Stream<String> constraints(JobState state) {

@@ -9,6 +9,8 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.Setback;
+import io.nonet.jobs.internal.health.Setback.Limit;
 import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -91,26 +93,27 @@ public final class StartWatch {
      */
     public void look() {
         JobVersion version = JobVersion.current(job.cluster(), job.spec());
-        look(version, job.allocations(), job::health, any -> true);
+        look(version, job.allocations(), job::health, Limit.USUAL, any -> true);
     }
 
     /**
      * The same for what a wait has seen.
      *
-     * @param isFinal whether a task that looks given up ends the wait
+     * @param counts whether the setback of a task is one of this wait
      */
-    void look(JobState state, Predicate<StoppedTask> isFinal) {
-        look(state.version(), state.allocations(), state::all, isFinal);
+    void look(JobState state, Limit limit, Predicate<StoppedTask> counts) {
+        look(state.version(), state.allocations(), state::all, limit, counts);
     }
 
     private void look(
             JobVersion version,
             List<Allocation> all,
             Supplier<List<AllocationHealth>> healthOfAll,
-            Predicate<StoppedTask> isFinal) {
+            Limit limit,
+            Predicate<StoppedTask> counts) {
         List<StoppedTask> stopped = stoppedTasks(version, version::has, all);
         requireImages(stopped);
-        requireAlive(stopped, isFinal);
+        requireAlive(stopped, limit, counts);
         for (StoppedTask task : stopped) {
             String id = task.allocation().id() + " " + task.name() + " "
                     + task.cause().time();
@@ -142,12 +145,15 @@ public final class StartWatch {
     /** Does the same without reports. */
     void requireAlive() {
         JobVersion version = JobVersion.current(job.cluster(), job.spec());
-        requireAlive(stoppedTasks(version, version::has, job.allocations()), any -> true);
+        requireAlive(stoppedTasks(version, version::has, job.allocations()), Limit.USUAL, any -> true);
     }
 
-    private void requireAlive(List<StoppedTask> stopped, Predicate<StoppedTask> isFinal) {
+    private void requireAlive(List<StoppedTask> stopped, Limit limit, Predicate<StoppedTask> counts) {
         List<StoppedTask> givenUp = stopped.stream()
-                .filter(task -> task.isGivenUp() && isFinal.test(task) && !hasTemplateData(task.cause()))
+                .filter(task -> task.setback()
+                        .filter(found -> found.endsWait(Duration.ZERO, limit))
+                        .isPresent())
+                .filter(task -> counts.test(task) && !hasTemplateData(task.cause()))
                 .toList();
         if (!givenUp.isEmpty()) {
             throw new TaskEndedException(
@@ -246,8 +252,9 @@ public final class StartWatch {
                 boolean cannotStart = state.state().equals("pending")
                         && cause(state).filter(StartWatch::isCause).isPresent();
                 if (state.failed() || cannotStart) {
-                    boolean givenUp = isGivenUp(version.model(), state, ends(sameName, name), newest.taskGroup());
-                    cause(state).ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, givenUp)));
+                    Optional<Setback> setback =
+                            setback(version.model(), state, ends(sameName, name), newest.taskGroup());
+                    cause(state).ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, setback)));
                 }
             });
         }
@@ -269,18 +276,21 @@ public final class StartWatch {
                 .sum();
     }
 
-    private static boolean isGivenUp(JobModel model, TaskState state, long ends, String group) {
+    private static Optional<Setback> setback(JobModel model, TaskState state, long ends, String group) {
         // A missing program is missing on every client.
         if (mentions(state, "unrecoverable")) {
-            return state.failed();
+            return state.failed() ? Optional.of(Setback.FINAL) : Optional.empty();
         }
         // Another task of the job may write what the template waits for; without one nobody will.
         if (cause(state).filter(EventType.TEMPLATE_WAITS::matches).isPresent()) {
-            return model.tasks().size() == 1;
+            return model.tasks().size() == 1 ? Optional.of(Setback.NO_DATA) : Optional.empty();
         }
         boolean restarts = !state.failed()
                 && EventType.restartDelay(state).orElse(Duration.ZERO).compareTo(LONGEST_DELAY) <= 0;
-        return !restarts && (ends >= MAX_ENDS || !isRescheduled(model, group));
+        if (restarts || (ends < MAX_ENDS && isRescheduled(model, group))) {
+            return Optional.empty();
+        }
+        return Optional.of(state.failed() && !isRescheduled(model, group) ? Setback.FINAL : Setback.REPEATED_FAILURE);
     }
 
     private static boolean mentions(TaskState state, String text) {
@@ -309,9 +319,9 @@ public final class StartWatch {
      * A task that does not run.
      *
      * @param cause the event that says why
-     * @param isGivenUp whether Nomad will not start it again
+     * @param setback empty if Nomad will soon start it again
      */
-    record StoppedTask(Allocation allocation, String name, Event cause, boolean isGivenUp) {
+    record StoppedTask(Allocation allocation, String name, Event cause, Optional<Setback> setback) {
         /** When Nomad restarts the task; empty if it does not. */
         String restart() {
             return Optional.ofNullable(allocation.taskStates().get(name))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.jobs.internal.health.Setback;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -73,13 +74,17 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
         Duration limit = GET_HEALTHY.plus(
                 Uptime.forScenario(job.model(), cluster.timeline()).limit());
         awaitCount(
-                job, count, limit, JobWaits.staying(cluster, Uptime::forScenario, state -> state.lackOfHealth(count)));
+                job,
+                count,
+                limit,
+                JobWaits.staying(
+                        model -> Uptime.forScenario(model, cluster.timeline()), state -> state.lackOfHealth(count)));
     }
 
     private static void awaitCount(
             RunningJob job, int count, Duration limit, Function<JobState, Optional<String>> lack) {
         // A scenario ends tasks and takes their room on purpose.
-        new JobWait(job, warning -> {})
+        new JobWait(job, Setback.Limit.USUAL, warning -> {})
                 .withChecks()
                 .until("job " + job.id() + " has " + count + " healthy allocations", limit, lack);
     }

@@ -79,6 +79,9 @@ class RunningJobAssertTest {
     @CsvSource(textBlock = """
             Started;Killing;Terminated;Killed                , 0
             Received;Killing                                 , 0
+            Received                                         , 0
+            Received;Started                                 , 0
+            Started;Terminated;Restarting;Started            , 0
             Started;Terminated;Restarting;Killing            , 0
             Started;Terminated                               , 1
             Started;Terminated;Killing                       , 1

@@ -168,19 +168,29 @@ public final class JobVersion {
     /** Whether it is this version's, and has done its work. One that Nomad has stopped before that is {@code complete}, too. */
     public boolean hasCompleted(Allocation allocation) {
         boolean wasCutShort = !allocation.desiredStatus().equals("run")
-                && allocation.taskStates().values().stream().anyMatch(JobVersion::wasKilledAtWork);
+                && (allocation.taskStates().isEmpty()
+                        || allocation.taskStates().entrySet().stream()
+                                .anyMatch(task ->
+                                        isMain(allocation, task.getKey()) && !hasEndedByItself(task.getValue())));
         return has(allocation) && allocation.clientStatus().equals("complete") && !wasCutShort;
     }
 
-    /** Nomad also kills sidecars once the work is done, and tasks that have ended already. */
-    private static boolean wasKilledAtWork(TaskState task) {
+    private boolean isMain(Allocation allocation, String task) {
+        return model.groups().stream()
+                .filter(group -> group.name().equals(allocation.taskGroup()))
+                .flatMap(group -> group.tasks().stream())
+                .noneMatch(block -> block.name().equals(task) && !block.isMain());
+    }
+
+    /** Nomad also kills tasks that have ended already, and the others once the work is done. It may stop one that never has started. */
+    private static boolean hasEndedByItself(TaskState task) {
         List<String> events = task.events().stream().map(TaskState.Event::type).toList();
-        int killing = events.indexOf("Killing");
-        if (killing < 0 || events.contains("Main Tasks Dead") || events.contains("Leader Task Dead")) {
-            return false;
+        if (events.contains("Main Tasks Dead") || events.contains("Leader Task Dead")) {
+            return true;
         }
-        int ended = events.subList(0, killing).lastIndexOf("Terminated");
-        return ended < 0 || events.subList(ended, killing).contains("Restarting");
+        List<String> untilKilled = events.contains("Killing") ? events.subList(0, events.indexOf("Killing")) : events;
+        return untilKilled.lastIndexOf("Terminated")
+                > Math.max(untilKilled.lastIndexOf("Restarting"), untilKilled.lastIndexOf("Started"));
     }
 
     /** Words for an allocation of another version; empty for one of this. */

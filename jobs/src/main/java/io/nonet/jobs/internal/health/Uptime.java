@@ -3,6 +3,7 @@ package io.nonet.jobs.internal.health;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
@@ -13,10 +14,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>As in a Nomad deployment, tasks must run and checks must pass for {@code min_healthy_time} without a break. That also holds where Nomad
  * has no deployment. Since that time may be shorter than the life of a crashing task, tasks must also run for {@link #SHORTEST_RUN}, and
- * outlive their earlier crashes.
+ * outlive their earlier crashes. In a test, {@link EarlyEnds} takes the place of that shortest run, and Nomad's own verdict counts.
  */
 public final class Uptime {
     /** Nomad's default {@code min_healthy_time}, and 2 s for a client to report a crash at its end. */
-    private static final Duration SHORTEST_RUN = Strategy.MIN_HEALTHY_TIME.plusSeconds(2);
+    static final Duration SHORTEST_RUN = Strategy.MIN_HEALTHY_TIME.plusSeconds(2);
     /** A task that crashes less often is not waited for. */
     private static final Duration LONGEST_LOOP = Duration.ofSeconds(30);
 
@@ -40,10 +43,20 @@ public final class Uptime {
     private final Duration shortestRun;
     /** How long to watch checks that Nomad had accepted before the first look. */
     private final Duration recheck;
+    /** Whether a crash after the wait still fails the test. */
+    private final boolean isWatched;
 
     private final Map<Run, Long> runningSince = new HashMap<>();
     private final Map<String, Long> passingSince = new HashMap<>();
+    /** The allocations that have looked healthy, or that Nomad had accepted before the first look. */
+    private final Set<String> wereHealthy = new HashSet<>();
+    /** Those of them that have not since, so that Nomad's verdict is out of date. */
+    private final Set<String> relapsed = new HashSet<>();
+
     private boolean hasLooked;
+
+    /** A task has ended by itself, after it had run for {@code life}. */
+    record Crash(Duration life, Instant time, Event exit) {}
 
     /** One life of a task. A restart between two looks makes another. */
     private record Run(
@@ -52,26 +65,33 @@ public final class Uptime {
             int restarts,
             @Nullable Instant startedAt) {}
 
-    private Uptime(JobModel job, Timeline timeline, Duration shortestRun, Duration recheck) {
+    private Uptime(JobModel job, Timeline timeline, Duration shortestRun, Duration recheck, boolean isWatched) {
         this.job = job;
         this.timeline = timeline;
         this.shortestRun = shortestRun;
         this.recheck = recheck;
+        this.isWatched = isWatched;
     }
 
-    /** For a start or a recovery. Checks have no history, so it watches them even after a deployment. */
-    public static Uptime forWait(JobModel job, Timeline timeline) {
-        return new Uptime(job, timeline, SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME);
+    /** For a start or a recovery in a trial. Checks have no history, so it watches them even after a deployment. */
+    public static Uptime forTrial(JobModel job, Timeline timeline) {
+        return new Uptime(job, timeline, SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, false);
+    }
+
+    /** For a wait of the library. */
+    public static Uptime forWait(JobModel job, Cluster cluster) {
+        return new Uptime(
+                job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, EarlyEnds.canWatch(cluster));
     }
 
     /** Takes Nomad's word for the checks of an allocation that it has marked as healthy, unless a task has restarted. */
-    public static Uptime forAssertion(JobModel job, Timeline timeline) {
-        return new Uptime(job, timeline, SHORTEST_RUN, Duration.ZERO);
+    public static Uptime forAssertion(JobModel job, Cluster cluster) {
+        return new Uptime(job, cluster.timeline(), SHORTEST_RUN, Duration.ZERO, EarlyEnds.canWatch(cluster));
     }
 
     /** The same where the cluster is under test and not the job, so that a short {@code min_healthy_time} is enough. */
     public static Uptime forScenario(JobModel job, Timeline timeline) {
-        return new Uptime(job, timeline, Duration.ZERO, Duration.ZERO);
+        return new Uptime(job, timeline, Duration.ZERO, Duration.ZERO, false);
     }
 
     /** The longest time that a healthy allocation may need to prove itself. */
@@ -99,13 +119,29 @@ public final class Uptime {
                 // The time of a task also counts while its checks do not pass yet.
                 List<String> lacks = lookAtTasks(group, allocation, all);
                 if (healthy.contains(allocation)) {
+                    lookAtChecks(group, allocation).ifPresent(lacks::add);
+                }
+                if (!takesNomadsWord(allocation, healthy.contains(allocation), all) && healthy.contains(allocation)) {
                     unproven.addAll(lacks);
-                    lookAtChecks(group, allocation).ifPresent(unproven::add);
                 }
             }
         }
         hasLooked = true;
         return unproven.stream().findFirst();
+    }
+
+    private boolean takesNomadsWord(Allocation allocation, boolean looksHealthy, List<Allocation> all) {
+        if (looksHealthy || (!hasLooked && wasAccepted(allocation))) {
+            wereHealthy.add(allocation.id());
+        }
+        if (!looksHealthy && wasAccepted(allocation) && wereHealthy.contains(allocation.id())) {
+            relapsed.add(allocation.id());
+        }
+        return isWatched
+                && wasAccepted(allocation)
+                && !relapsed.contains(allocation.id())
+                && allocation.taskStates().keySet().stream()
+                        .allMatch(task -> shortLives(allocation, task, all).isEmpty());
     }
 
     private List<String> lookAtTasks(GroupBlock group, Allocation allocation, List<Allocation> all) {
@@ -135,17 +171,23 @@ public final class Uptime {
         return timeline.nanos() - longer(age, Duration.ZERO).toNanos();
     }
 
-    private Duration toRuleOutCrashes(Allocation allocation, String task, TaskState state, List<Allocation> all) {
+    /** How long a task of this instance ran before each of its crashes that may be a loop. */
+    private static List<Duration> shortLives(Allocation allocation, String task, List<Allocation> all) {
         List<Duration> crashes = new ArrayList<>();
         for (Allocation other : all) {
             TaskState own = other.taskStates().get(task);
             if (own != null
                     && other.name().equals(allocation.name())
                     && Objects.equals(other.jobVersion(), allocation.jobVersion())) {
-                crashes.addAll(livesUntilCrash(own));
+                crashes(own).forEach(crash -> crashes.add(crash.life()));
             }
         }
         crashes.removeIf(life -> life.compareTo(LONGEST_LOOP) >= 0);
+        return crashes;
+    }
+
+    private Duration toRuleOutCrashes(Allocation allocation, String task, TaskState state, List<Allocation> all) {
+        List<Duration> crashes = shortLives(allocation, task, all);
         if (crashes.size() > 1) {
             return longer(
                     shortestRun,
@@ -157,12 +199,11 @@ public final class Uptime {
                                 .filter(EventType.TEMPLATE_RESTART::matches)
                                 .count()
                         > 1;
-        return followsTemplate ? Duration.ZERO : shortestRun;
+        return followsTemplate || (isWatched && crashes.isEmpty()) ? Duration.ZERO : shortestRun;
     }
 
-    /** How long a task ran each time before it ended by itself. */
-    private static List<Duration> livesUntilCrash(TaskState state) {
-        List<Duration> lives = new ArrayList<>();
+    static List<Crash> crashes(TaskState state) {
+        List<Crash> crashes = new ArrayList<>();
         Instant start = null;
         for (Event event : state.events()) {
             Instant time = event.time();
@@ -172,11 +213,11 @@ public final class Uptime {
             } else if (wasKilled || EventType.TOLD_TO_END.matches(event)) {
                 start = null;
             } else if (EventType.EXIT.matches(event) && start != null && time != null) {
-                lives.add(Duration.between(start, time));
+                crashes.add(new Crash(Duration.between(start, time), time, event));
                 start = null;
             }
         }
-        return lives;
+        return crashes;
     }
 
     private Optional<String> lookAtChecks(GroupBlock group, Allocation allocation) {

@@ -94,8 +94,8 @@ public final class AppArmorProfiles {
             }
             // A new version replaces the allocations that have failed, and Nomad keeps their logs.
             List<RunningJob> again = failed.stream()
-                    .map(job -> job.running
-                            .change(spec -> spec.withMeta("nonet_traced", "true"))
+                    .map(job -> RunningJob.run(
+                                    job.running.cluster(), job.running.spec().withMeta("nonet_traced", "true"))
                             .work(job.dispatch))
                     .toList();
             Waits.Condition ended = Waits.that(() -> again.stream()

@@ -3,12 +3,14 @@ package io.nonet.trial.internal.jobs;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.health.Setback;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.CheckAnswer;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,13 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Tells when new allocations, of a start or of a release, can no longer get healthy in time. Not thread-safe. */
+/** Finds the {@link Setback}s of new allocations, of a start or of a release, in their checks and their events. Not thread-safe. */
 public final class Outlook {
     /** As many lives as Nomad gives a task by default. */
     private static final int MOST_KILLS = 3;
-
-    /** For a file that does not say how long a start may take. */
-    private static final Duration SAME_ERROR = Duration.ofMinutes(1);
 
     /** Most allocations are healthy before anybody has to ask why they are not. */
     private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(2);
@@ -135,7 +134,7 @@ public final class Outlook {
             return Optional.of("is not healthy after " + Phrases.time(time)
                     + ", and Nomad has marked it as unhealthy for good (healthy_deadline)");
         }
-        if (own.ownKills >= MOST_KILLS) {
+        if (own.ownKills >= MOST_KILLS && job.isEndedBy(Setback.REPEATED_FAILURE, time)) {
             return Optional.of("was restarted " + MOST_KILLS + " times by its check_restart, and never got healthy");
         }
         for (Map.Entry<String, TaskState> task : new TreeMap<>(allocation.taskStates()).entrySet()) {
@@ -145,11 +144,10 @@ public final class Outlook {
                         "waits for task " + task.getKey() + ", which Nomad restarts only in " + Phrases.time(delay));
             }
         }
-        boolean saysHowLong = !job.startLimit.isZero();
-        if (own.error.isPresent()
-                && !saysHowLong
-                && timeline.since(own.errorSince).compareTo(SAME_ERROR) >= 0) {
-            return Optional.of("has answered its check with " + own.error.get() + " for " + Phrases.time(SAME_ERROR)
+        Duration withError = timeline.since(own.errorSince);
+        if (own.error.isPresent() && job.isEndedBy(Setback.SAME_ERROR, withError)) {
+            return Optional.of("has answered its check with " + own.error.get() + " for "
+                    + Phrases.time(withError.truncatedTo(ChronoUnit.MINUTES))
                     + ". If that is a part of its start, give it a healthy_deadline, and Nonet waits as long");
         }
         return time.compareTo(limit) > 0 ? Optional.of("is not healthy after " + Phrases.time(time)) : Optional.empty();

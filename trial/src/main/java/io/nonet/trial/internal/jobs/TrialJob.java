@@ -8,6 +8,7 @@ import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.Setback;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
@@ -70,7 +71,7 @@ public final class TrialJob {
         this.running = new RunningJob(cluster, planned.spec(), planned.model());
         this.submitted = running;
         this.model = planned.model();
-        this.uptime = Uptime.forWait(model, cluster.timeline());
+        this.uptime = Uptime.forTrial(model, cluster.timeline());
         this.startLimit = new JobTimes(planned.spec()).startLimit();
         this.groups = model.groups().stream()
                 .map(group -> Group.of(
@@ -185,6 +186,11 @@ public final class TrialJob {
         List<AllocationHealth> health = running.health();
         uptime.look(health, AllocationHealth::allocation, AllocationHealth::isHealthy);
         return health;
+    }
+
+    /** Whether a wait for its start is of no use after a setback has lasted for so long. */
+    public boolean isEndedBy(Setback setback, Duration lasted) {
+        return setback.endsWait(lasted, startLimit.isZero() ? Setback.Limit.USUAL : Setback.Limit.OF_FILE);
     }
 
     /** What its instances that look healthy have yet to prove; empty if they have stayed up. */

@@ -97,7 +97,10 @@ public final class StartingGroups {
                 group.facts.ifPresent(facts -> stuck.add(new Stuck(
                         group.job,
                         facts,
-                        facts.isHopeless(Duration.ofNanos(group.examined - group.unchangedSince), groups.size() > 1),
+                        facts.setback(groups.size() > 1)
+                                .filter(setback -> group.job.isEndedBy(
+                                        setback, Duration.ofNanos(group.examined - group.unchangedSince)))
+                                .isPresent(),
                         !facts.isOnlyWaiting() || group.examined - group.began > SLOW.toNanos())));
             }
         }

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.start;
 
+import io.nonet.jobs.internal.health.Setback;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.start.StartCause.Certainty;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,12 +12,6 @@ import java.util.Optional;
  * @param causes at least one, the most telling first
  */
 public record StartFacts(StartRecord start, List<StartCause> causes) {
-    private static final Duration FOR_MISMATCH = Duration.ofSeconds(10);
-    private static final Duration FOR_LIKELY_MISMATCH = Duration.ofSeconds(30);
-
-    /** Another task may look healthy before it has prepared what this one needs. */
-    private static final Duration FOR_OTHER_TASKS = Duration.ofMinutes(1);
-
     public StartFacts {
         causes = List.copyOf(causes);
     }
@@ -43,22 +37,25 @@ public record StartFacts(StartRecord start, List<StartCause> causes) {
     }
 
     /**
-     * Whether waiting is of no use.
+     * Empty if every start may look like this.
      *
-     * @param unchanged for how long it has {@linkplain #continues continued}
      * @param hasOtherGroups whether the trial has any, which this one may need
      */
-    public boolean isHopeless(Duration unchanged, boolean hasOtherGroups) {
+    public Optional<Setback> setback(boolean hasOtherGroups) {
         boolean isRepeated = cause().times() > 1;
+        boolean isAlone = isAlone(hasOtherGroups);
         return switch (cause().certainty()) {
-            case PERMANENT_FAILURE -> isRepeated;
-            case FAILURE -> isRepeated && (isAlone(hasOtherGroups) || unchanged.compareTo(FOR_OTHER_TASKS) >= 0);
-            case FAILED_CALL ->
-                isRepeated && isAlone(hasOtherGroups) && start.group().count() == 1;
-            case MISMATCH -> !start.isWorking() && unchanged.compareTo(FOR_MISMATCH) >= 0;
-            case LIKELY_MISMATCH -> !start.isWorking() && unchanged.compareTo(FOR_LIKELY_MISMATCH) >= 0;
-            case POSSIBLE_MISMATCH, WAITING -> false;
+            case PERMANENT_FAILURE -> onlyIf(isRepeated, Setback.FINAL);
+            case FAILURE -> onlyIf(isRepeated, isAlone ? Setback.REPEATED_FAILURE : Setback.FAILURE_AMONG_OTHERS);
+            case FAILED_CALL -> onlyIf(isRepeated && isAlone && start.group().count() == 1, Setback.REPEATED_FAILURE);
+            case MISMATCH -> onlyIf(!start.isWorking(), Setback.MISMATCH);
+            case LIKELY_MISMATCH -> onlyIf(!start.isWorking(), Setback.LIKELY_MISMATCH);
+            case POSSIBLE_MISMATCH, WAITING -> Optional.empty();
         };
+    }
+
+    private static Optional<Setback> onlyIf(boolean holds, Setback setback) {
+        return holds ? Optional.of(setback) : Optional.empty();
     }
 
     private boolean isAlone(boolean hasOtherGroups) {

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.health.Setback;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -72,7 +73,13 @@ class StartRulesTest {
         "needs-db, false",
     })
     void onlyAMismatchOrARepeatedFailureEndsTheWait(String name, boolean isHopeless) throws IOException {
-        assertThat(facts(working(saved(name), false)).isHopeless(LONG, false)).isEqualTo(isHopeless);
+        assertThat(endsWait(facts(working(saved(name), false)), LONG)).isEqualTo(isHopeless);
+    }
+
+    private static boolean endsWait(StartFacts facts, Duration lasted) {
+        return facts.setback(false)
+                .filter(found -> found.endsWait(lasted, Setback.Limit.USUAL))
+                .isPresent();
     }
 
     @Test
@@ -91,9 +98,9 @@ class StartRulesTest {
         StartFacts idle = facts(working(saved("unmapped"), false));
         StartFacts busy = facts(working(saved("unmapped"), true));
 
-        assertThat(idle.isHopeless(Duration.ZERO, false)).isFalse();
+        assertThat(endsWait(idle, Duration.ZERO)).isFalse();
         assertThat(idle.blamesTheJob()).isTrue();
-        assertThat(busy.isHopeless(LONG, false)).isFalse();
+        assertThat(endsWait(busy, LONG)).isFalse();
         assertThat(busy.blamesTheJob()).isFalse();
     }
 
