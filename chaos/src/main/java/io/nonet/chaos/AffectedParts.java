@@ -15,11 +15,9 @@ final class AffectedParts {
     private AffectedParts() {}
 
     static Affected of(Fault fault) {
-        if (fault instanceof NetworkFault network) {
-            return traffic(network.links());
-        }
-        if (fault instanceof TaskPartition partition) {
-            return traffic(partition.links());
+        Optional<LinkFault> links = Chaos.linksOf(fault);
+        if (links.isPresent()) {
+            return traffic(links.get());
         }
         if (fault instanceof ServiceFault) {
             return Affected.ofTraffic(Optional.empty(), Optional.empty(), Optional.empty());

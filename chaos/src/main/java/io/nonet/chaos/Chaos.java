@@ -301,7 +301,8 @@ public class Chaos {
         return faults;
     }
 
-    static Optional<LinkFault> linksOf(Fault fault) {
+    /** What a fault does to the links between agents; empty if it is no fault of the network. For Nonet's own modules only. */
+    public static Optional<LinkFault> linksOf(Fault fault) {
         if (fault instanceof TaskPartition partition) {
             return Optional.of(partition.links());
         }

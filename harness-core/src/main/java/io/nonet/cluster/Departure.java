@@ -115,6 +115,8 @@ record Departure(Cluster cluster, NodeSpec node) {
             new Procedure(cluster).step("switch " + node.name() + " off", machine::powerOff);
             cluster.timeline().record(new Observation.NodeState(node.name(), Optional.empty(), Observation.State.DOWN));
         });
+        // A container whose power was cut is only paused.
+        cluster.findMachine(node).ifPresent(Machine::powerOff);
     }
 
     /**

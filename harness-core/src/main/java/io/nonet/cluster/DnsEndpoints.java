@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -69,8 +70,8 @@ final class DnsEndpoints {
     private InetSocketAddress listen(NodeSpec node, int attempts) throws IOException {
         ServerSocket tcp = new ServerSocket();
         listeners.add(tcp);
-        tcp.bind(new InetSocketAddress("127.0.0.1", 0));
-        InetSocketAddress address = new InetSocketAddress("127.0.0.1", tcp.getLocalPort());
+        tcp.bind(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0));
+        InetSocketAddress address = new InetSocketAddress(tcp.getInetAddress(), tcp.getLocalPort());
         try {
             DatagramSocket udp = new DatagramSocket(address);
             listeners.add(udp);

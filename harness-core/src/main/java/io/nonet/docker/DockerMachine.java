@@ -67,6 +67,7 @@ record DockerMachine(
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private static final String SILENCE = "inet nonet_off";
+    private static final int NOT_SILENCED = 111;
 
     /**
      * Ends all processes but those without which the container would stop, and lets no packet tell of that. Only a new connection to a
@@ -76,7 +77,7 @@ record DockerMachine(
             nft 'table %s {
                 chain arriving { type filter hook prerouting priority -400; policy drop; tcp dport { %s } tcp flags & (syn | ack) == syn accept; }
                 chain leaving { type filter hook postrouting priority 400; policy drop; tcp flags & rst != 0 tcp sequence 0 accept; }
-            }'
+            }' || exit %d
             kill -s STOP -- -1
             "$@"
             looked=$?
@@ -289,9 +290,13 @@ record DockerMachine(
         String published = requireNonNull(ports.get()).keySet().stream()
                 .map(String::valueOf)
                 .collect(Collectors.joining(", "));
-        List<String> command = new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(SILENCE, published), "sh"));
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(SILENCE, published, NOT_SILENCED), "sh"));
         command.addAll(lastLook);
         ExecResult cut = exec(LIMIT, command);
+        if (cut.exitCode() == NOT_SILENCED) {
+            throw new MachineException(node.name(), "cannot be powered off: nft " + cut.ending());
+        }
         try {
             docker.pauseContainerCmd(id).exec();
         } catch (DockerException | EnvironmentUnusableException e) {

@@ -55,6 +55,8 @@ final class TestSession implements AutoCloseable {
         } catch (AssertionError failure) {
             run.explain(failure);
             throw failure;
+        } finally {
+            lateChecks.ifPresent(LateChecks::close);
         }
     }
 

@@ -154,6 +154,9 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
 
     /** The client of each allocation that Nomad takes for running. */
     private static List<String> nodes(RunningJob job) {
-        return job.running().stream().map(Allocation::nodeName).toList();
+        return job.allocations().stream()
+                .filter(RunningJob::isMeantToRunAndDoes)
+                .map(Allocation::nodeName)
+                .toList();
     }
 }

@@ -116,6 +116,26 @@ class TrueFaultsIT {
     }
 
     @Test
+    void aGroupThatIsIsolatedLosesItsCallersAndKeepsItsOwnCalls(Cluster cluster) {
+        RunningJob web = RunningJob.deploy(cluster, WEB);
+        String peer = cluster.machine("nomad-client-1").address();
+
+        try (ServiceTraffic traffic = web.traffic("/");
+                Injections cut = Operator.on(cluster).isolate("nomad-client")) {
+            long since = cluster.timeline().nanos();
+            traffic.awaitAnswers();
+            assertThat(traffic.answersSince(since)).isZero();
+            assertThat(cluster.shell(cluster.node("nomad-client-0"))
+                            .attempt("curl -sS -m 2 " + peer + ":9")
+                            .exitCode())
+                    .as("refused")
+                    .isEqualTo(7);
+            assertThat(Operator.on(cluster).status().toString())
+                    .contains("fault " + cut.each().get(0).id());
+        }
+    }
+
+    @Test
     void twoMachinesAreIsolatedOneAfterTheOther(Cluster cluster) {
         Chaos chaos = Chaos.on(cluster);
         try (Injection first = chaos.isolate(cluster.node("nomad-client-0"));

@@ -95,6 +95,19 @@ class TrueWaitsIT {
     }
 
     @Test
+    void oneOfTwoTasksThatHasDoneItsWorkCounts(Cluster cluster) {
+        String second = "task \"quick\" {\n driver = \"raw_exec\"\n config { command = \"true\" }\n }";
+        RunningJob job = RunningJob.run(cluster, new ShellJob("two", BATCH, second, "exec sleep 4").file());
+        await("the quick task's end", LIMIT).until(() -> job.running().stream()
+                .anyMatch(one -> one.taskStates().get("quick").state().equals("dead")));
+
+        job.nomad().allocations().stop(job.running().get(0).id());
+        job.awaitCompletion();
+
+        assertThatThrownBy(() -> assertThat(job).hasCompletedAllocations(1)).hasMessageContaining("cannot be known");
+    }
+
+    @Test
     void aHealthyJobHasNoOtherCopy(Cluster cluster) {
         ShellJob slow = new ShellJob("copies", QUICK, "shutdown_delay = \"4s\"", "exec sleep 100007");
         RunningJob job = RunningJob.deploy(cluster, slow.file());
@@ -210,6 +223,7 @@ class TrueWaitsIT {
         LateChecks atTheEnd = LateChecks.of(cluster.name()).orElseThrow();
         RunningJob job = RunningJob.deploy(cluster, new ShellJob("young", QUICK, ONCE, "sleep 7; exit 3").file());
         atTheEnd.run();
+        Chaos.on(cluster).isolate(cluster.node("follower:nomad")).heal();
 
         await("its crash", LIMIT).until(() -> job.allocations().stream().anyMatch(Allocation::isEnded));
 

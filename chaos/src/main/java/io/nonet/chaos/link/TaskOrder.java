@@ -154,12 +154,17 @@ public final class TaskOrder {
     }
 
     /**
-     * Drops what tasks send and get across a partition. A client that is cut off from all nodes is so from containers beside them, too.
+     * Drops what tasks send and get across a partition. In a partition of all nodes, only a majority keeps the containers beside them.
      *
      * @param unprobed ways on which no call can show it
      */
     public static TaskOrder ofNodes(Cluster cluster, Partition partition, Set<Way> unprobed) {
         TaskTraffic traffic = new TaskTraffic(cluster);
+        boolean partsAll = partition.waysBetweenNodes().stream()
+                        .flatMap(way -> Stream.of(way.from(), way.to()))
+                        .distinct()
+                        .count()
+                == cluster.machines().size();
         // Each way needs a call from only one of its ends. An isolated client makes them all.
         Map<Way, String> probers = LinkControl.droppingNodes(partition.waysBetweenNodes());
         probers.replaceAll((way, node) -> cluster.topology().node(node).is(Role.NOMAD_CLIENT)
@@ -179,10 +184,16 @@ public final class TaskOrder {
                     }
                 }
             }
-            Stream.of("mute", "deaf")
-                    .filter(list ->
-                            order.path(list).size() == cluster.machines().size() - 1)
-                    .forEach(list -> order.putArray(list).add(traffic.subnet()));
+            for (String list : List.of("mute", "deaf")) {
+                List<String> spared = new ArrayList<>(
+                        cluster.machines().stream().map(Machine::address).toList());
+                order.path(list).forEach(peer -> spared.remove(peer.asText()));
+                if (spared.size() == 1
+                        || (partsAll && spared.size() <= order.path(list).size())) {
+                    order.putArray(list).add(traffic.subnet());
+                    spared.forEach(order.putArray(list + "Except")::add);
+                }
+            }
             return order;
         });
     }

@@ -5,7 +5,6 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Drift;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
@@ -105,21 +104,17 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
 
     /** Those that block the connections of a caller to a service. A connection needs both directions. */
     List<ActiveFault> cutting(String caller, NodeSpec node, Service service) {
-        return matching(fault -> fault instanceof NetworkFault network
-                && network.links().effect().cuts()
-                && network.links().scope().protocols() != Scope.Protocols.UDP
-                && covers(network, service)
+        return matching(fault -> Chaos.linksOf(fault)
+                        .filter(links -> links.effect().cuts() && links.scope().protocols() != Scope.Protocols.UDP)
+                        .isPresent()
+                && covers(fault, service)
                 && ways(fault).stream().anyMatch(way -> isBetween(way, caller, node.name())));
     }
 
     /** Those of the service itself or its machine; if there are none, those of its traffic. */
     List<ActiveFault> hitting(NodeSpec node, Service service) {
         List<ActiveFault> own = matching(fault -> breaks(fault, node, service));
-        return own.isEmpty()
-                ? matching(fault -> fault instanceof NetworkFault network
-                        && covers(network, service)
-                        && hitsLinksOf(fault, node.name()))
-                : own;
+        return own.isEmpty() ? matching(fault -> covers(fault, service) && hitsLinksOf(fault, node.name())) : own;
     }
 
     /** Those of any service on a node. */
@@ -146,9 +141,12 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
         return fault.footprint().breaks().contains(node.name() + "/" + service.label());
     }
 
-    private static boolean covers(NetworkFault fault, Service service) {
-        Scope.Services services = fault.links().scope().services();
-        return services == Scope.Services.ALL || services.name().equals(service.name());
+    private static boolean covers(Fault fault, Service service) {
+        return Chaos.linksOf(fault)
+                .map(links -> links.scope().services())
+                .filter(services ->
+                        services == Scope.Services.ALL || services.name().equals(service.name()))
+                .isPresent();
     }
 
     private static boolean hitsLinksOf(Fault fault, String node) {
@@ -162,8 +160,6 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
     }
 
     private static Set<Way> ways(Fault fault) {
-        return fault instanceof NetworkFault network
-                ? network.links().partition().ways()
-                : Set.of();
+        return Chaos.linksOf(fault).map(links -> links.partition().ways()).orElse(Set.of());
     }
 }

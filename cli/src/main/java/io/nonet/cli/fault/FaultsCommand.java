@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Drift;
-import io.nonet.chaos.NetworkFault;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
@@ -93,7 +92,7 @@ public final class FaultsCommand extends ClusterCommand {
         for (ActiveFault fault : faults) {
             ObjectNode object = json(fault);
             array.add(object);
-            if (fault.fault() instanceof NetworkFault) {
+            if (Chaos.linksOf(fault.fault()).isPresent()) {
                 adrift.forEach(object.putArray("adrift")::add);
             }
             drifts.stream().filter(drift -> drift.fault().equals(fault)).forEach(drift -> put(object, drift));
@@ -102,7 +101,7 @@ public final class FaultsCommand extends ClusterCommand {
     }
 
     private static void put(ObjectNode object, Drift drift) {
-        ArrayNode nodes = object.putArray(drift.unasked().isPresent() ? "unasked" : "adrift");
+        ArrayNode nodes = object.withArray(drift.unasked().isPresent() ? "/unasked" : "/adrift");
         if (drift.lost() || drift.unasked().isPresent()) {
             nodes.add(drift.node());
         }

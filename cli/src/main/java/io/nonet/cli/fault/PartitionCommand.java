@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
                     + " they are cut.",
             "NODE: " + NodeWords.HELP + " Or host for callers on this host: your own, and nonet's commands too.",
             NetworkCommand.SERVICES,
-            "Not cut: without --tasks, the traffic of the nodes' tasks; and HTTPS between nodes (port 8501, and port 4646 except"
+            "Not cut: without --tasks or --isolate, the traffic of the nodes' tasks; and HTTPS between nodes (port 8501, and port 4646 except"
                     + " among Nomad clients)."
         },
         footer = {
@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet partition --isolate leader:consul --mode refuse --for 30s",
             "  ./nonet partition --one-way nomad-client-0 / nomad-server-0,nomad-server-1,nomad-server-2",
             "  ./nonet partition --isolate datacenter:east",
-            "  ./nonet partition --isolate nomad-client-0 --tasks",
+            "  ./nonet partition nomad-client-0 / nomad-client-1 --tasks",
             "  ./nonet partition service:web / service:db",
             "  ./nonet partition --isolate service:db --spare-checks",
             "  ./nonet partition --halves --protocol udp",
@@ -59,7 +59,7 @@ public final class PartitionCommand extends NetworkCommand {
             names = "--isolate",
             paramLabel = "NODE",
             completionCandidates = NodeWords.Candidates.class,
-            description = "Cut these nodes off from all others; they still reach each other.")
+            description = "Cut these nodes off from all others, with their tasks; they still reach each other.")
     private @Nullable String isolate;
 
     @Option(names = "--halves", description = "Separate the first half of all nodes from the second half.")

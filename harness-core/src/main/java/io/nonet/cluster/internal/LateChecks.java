@@ -40,7 +40,7 @@ public final class LateChecks implements AutoCloseable {
     /** A check that has failed does not run again. */
     public void run() {
         outer.ifPresent(LateChecks::run);
-        for (Runnable check : checks) {
+        for (Runnable check : List.copyOf(checks)) {
             checks.remove(check);
             check.run();
             checks.add(check);

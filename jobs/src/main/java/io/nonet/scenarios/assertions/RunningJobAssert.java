@@ -3,6 +3,7 @@ package io.nonet.scenarios.assertions;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.EarlyEnds;
 import io.nonet.jobs.internal.health.JobVersion;
@@ -199,12 +200,19 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     }
 
     private static String describeEnd(Allocation allocation) {
-        boolean hasExited = allocation.taskStates().values().stream()
-                .anyMatch(task -> EventType.CLEAN_EXIT.isIn(task) && EventType.TOLD_TO_END.isIn(task));
+        List<TaskState> clean = allocation.taskStates().values().stream()
+                .filter(EventType.CLEAN_EXIT::isIn)
+                .toList();
+        if (clean.isEmpty()
+                || (allocation.clientStatus().equals("complete")
+                        && allocation.desiredStatus().equals("run"))) {
+            return describe(allocation)
+                    + "; its client has not reported how each run ended. If a fault keeps it from that, assert after the healing";
+        }
         return describe(allocation)
-                + (hasExited
+                + (clean.stream().anyMatch(EventType.TOLD_TO_END::isIn)
                         ? "; it exited with 0 after Nomad had told it to stop. Let it exit with another code if its work is not done"
-                        : "; its client has not reported how each run ended. If a fault keeps it from that, assert after the healing");
+                        : "; one of its tasks has done its work");
     }
 
     /**

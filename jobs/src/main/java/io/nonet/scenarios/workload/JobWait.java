@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
+import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.Setback;
@@ -116,7 +117,7 @@ final class JobWait {
                         masked(reason + failures(state) + "\nIf the test expects that, call awaitRollback() first."));
             });
         }
-        Optional<String> lacking = lack.apply(state);
+        Optional<String> lacking = lacking(state, lack);
         if (lacking.isEmpty()) {
             return;
         }
@@ -126,6 +127,15 @@ final class JobWait {
         });
         lastLack = Optional.of(lacking.get() + state.described());
         throw new AssertionError(lastLack.get());
+    }
+
+    /** A machine that is just losing its power tells nothing. */
+    private static Optional<String> lacking(JobState state, Function<JobState, Optional<String>> lack) {
+        try {
+            return lack.apply(state);
+        } catch (MachineException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     /** What became of the version before this one: why its tasks ended, or else what this wait saw last of it. */

@@ -69,11 +69,11 @@ record JobWaits(RunningJob job, Limit limitBy) {
 
     void healthy(Set<String> without, Duration limit) {
         requireAllocations();
-        without.forEach(this::requireRanOn);
         Function<JobState, Optional<String>> lack = lackOfHealth();
         String what =
                 "job " + job.id() + " is healthy" + (without.isEmpty() ? "" : " without " + String.join(", ", without));
         step(newWait().withChecks().without(without), what, limit, state -> {
+            without.forEach(client -> requireRanOn(client, state.allocations()));
             if (state.deployment().filter(JobVersion::awaitsPromotion).isPresent()) {
                 throw new TaskEndedException("Job " + job.id() + " cannot go on, since the canaries of version "
                         + state.version().number() + " wait for their promotion. Call promote() first.");
@@ -82,9 +82,7 @@ record JobWaits(RunningJob job, Limit limitBy) {
         });
     }
 
-    private void requireRanOn(String client) {
-        List<Allocation> all = Polling.await("the allocations of job " + job.id(), RECOVERY_LIMIT)
-                .until(job::allocations, any -> true);
+    private void requireRanOn(String client, List<Allocation> all) {
         if (all.stream().noneMatch(one -> one.nodeName().equals(client))) {
             throw new IllegalArgumentException(
                     "Job " + job.id() + " has never had an allocation on " + client

@@ -51,8 +51,9 @@ sub add {
     if ($action eq 'watch') {
         push @$filter, 'ct direction original ct mark > 15 meta l4proto { tcp, udp } update @calls { ct mark . ip daddr . th dport }';
     }
-    push @$filter, "$NOT_AGENTS ip daddr != $order->{self} ip daddr $_ drop" for @{ $order->{mute} // [] };
-    push @$filter, "$NOT_AGENTS iifname \"eth*\" ip saddr $_ drop" for @{ $order->{deaf} // [] };
+    my ($heard_by, $hears) = map { set(@{ $order->{$_} // [$order->{self}] }) } qw(muteExcept deafExcept);
+    push @$filter, "$NOT_AGENTS ip daddr != $heard_by ip daddr $_ drop" for @{ $order->{mute} // [] };
+    push @$filter, "$NOT_AGENTS iifname \"eth*\" ip saddr != $hears ip saddr $_ drop" for @{ $order->{deaf} // [] };
     for my $call (@{ $order->{calls} }) {
         my $callers = callers($order, $call) or next;
         for my $instance (@{ $call->{instances} }) {

@@ -3,7 +3,6 @@ package io.nonet.jobs.internal.health;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.internal.LiveTasks;
 import io.nonet.chaos.link.LinkFault;
@@ -154,10 +153,11 @@ public final class ClientView {
     private boolean canReport(Allocation allocation) {
         String node = allocation.nodeName();
         return !isOff(allocation)
-                && !isIsolated(allocation)
                 && faults.stream()
                         .noneMatch(fault -> fault.footprint().breaks().contains(node + "/" + Service.NOMAD.label())
-                                || (fault instanceof NetworkFault network && cutsOff(network.links(), node)));
+                                || Chaos.linksOf(fault)
+                                        .filter(links -> cutsOff(links, node))
+                                        .isPresent());
     }
 
     private boolean cutsOff(LinkFault links, String node) {
@@ -191,14 +191,14 @@ public final class ClientView {
                 || tasks.stream().anyMatch(task -> hasEndedUnreported(allocation, task));
     }
 
-    /** At most how often a batch job's allocation has done its work. A run counts unless its failure was seen, or a power cut ended it. */
+    /** At most how often a task of a batch job's allocation has done its work. A run counts unless its failure was seen, or a power cut ended it. */
     public long mostCompletions(Allocation allocation) {
         List<TaskBlock> tasks = tasks(allocation);
         boolean hasLeader = tasks.stream().anyMatch(TaskBlock::isLeader);
         return tasks.stream()
                 .filter(task -> hasLeader ? task.isLeader() : task.isMain())
                 .mapToLong(task -> mostCompletions(allocation, task.name()))
-                .min()
+                .max()
                 .orElse(0);
     }
 

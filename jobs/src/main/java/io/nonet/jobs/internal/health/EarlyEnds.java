@@ -11,8 +11,10 @@ import io.nonet.observe.Observation;
 import io.nonet.observe.TimedObservation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Fails a test at its end if a task that a wait has called healthy has ended by itself soon after its start. So the wait need not last
@@ -26,6 +28,9 @@ public final class EarlyEnds {
     private final JobVersion version;
     private final List<String> allocations;
     private final Instant since;
+    /** A later test of the same set-up has another timeline, which does not explain them. */
+    private final Set<Uptime.Crash> judged = new HashSet<>();
+
     private boolean isOver;
 
     private EarlyEnds(Cluster cluster, JobVersion version, List<Allocation> young) {
@@ -82,6 +87,7 @@ public final class EarlyEnds {
         for (Uptime.Crash crash : state.map(Uptime::crashes).orElse(List.of())) {
             if (crash.life().compareTo(Uptime.SHORTEST_RUN) < 0
                     && crash.time().isAfter(since.minus(MOMENT))
+                    && judged.add(crash)
                     && !mayBeTheTests(allocation, crash)) {
                 String failure =
                         "Job %s was healthy by its min_healthy_time, but task %s of %s on %s ended by itself %d ms after its start: %s"
@@ -109,9 +115,14 @@ public final class EarlyEnds {
 
     private static boolean touches(Observation seen, String node) {
         if (seen instanceof Observation.Fault fault && fault.stage() == FaultStage.INJECTED) {
-            return fault.targets().stream()
-                    .anyMatch(target -> target.contains("service:")
-                            || List.of(target.split("[^\\w.-]+")).contains(node));
+            // Of two sides, the smaller one is first. A fault of a service, and a ring, have none.
+            return fault.affected()
+                    .map(parts -> parts.node().map(node::equals).orElseGet(() -> parts.sides()
+                            .map(sides -> sides.from().contains(node)
+                                    || (sides.to().contains(node)
+                                            && sides.to().size() <= sides.from().size()))
+                            .orElse(true)))
+                    .orElse(true);
         }
         return seen instanceof Observation.Step step && step.description().startsWith("on " + node + ": ");
     }
