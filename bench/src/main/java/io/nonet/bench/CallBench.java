@@ -27,7 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Assertions;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -118,7 +118,7 @@ final class CallBench {
         @RepeatedTest(4)
         void writesAKey(Cluster cluster) {
             cluster.consul().kv().put("key", "value");
-            Assertions.assertTrue(cluster.consul().kv().get("key").isPresent());
+            Assertions.assertThat(cluster.consul().kv().get("key")).isPresent();
         }
 
         @RepeatedTest(2)

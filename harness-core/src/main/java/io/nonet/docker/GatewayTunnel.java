@@ -290,7 +290,7 @@ final class GatewayTunnel implements AutoCloseable {
 
         private void closeSocket() {
             try (Socket open = socket) {
-                if (open != null && isReset && !open.isClosed()) {
+                if (open != null && (isReset || isClosed) && !open.isClosed()) {
                     open.setSoLinger(true, 0);
                 }
             } catch (IOException e) {

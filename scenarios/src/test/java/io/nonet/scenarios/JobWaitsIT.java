@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -403,6 +404,24 @@ class JobWaitsIT {
             job.awaitCompletion();
             assertThat(job).hasCompletedAllocations(1);
         });
+    }
+
+    @Test
+    void anAssertionJustAfterAScalingWaitsForTheScheduler(Cluster cluster) {
+        RunningJob job = RunningJob.deploy(
+                cluster, new ShellJob("scaled", "update { min_healthy_time = \"1s\" }", "", SLEEP).file());
+        List<CompletableFuture<?>> assertion = new ArrayList<>();
+
+        withoutScheduler(cluster, () -> {
+            job.scale(2);
+            assertion.add(CompletableFuture.runAsync(() -> assertThat(job).withoutOverlap()));
+            await("its patience", LIMIT)
+                    .during(Duration.ofSeconds(1))
+                    .atMost(Duration.ofSeconds(5))
+                    .until(() -> !assertion.get(0).isDone());
+        });
+
+        assertion.get(0).join();
     }
 
     /** Keeps the moment in which Nomad has accepted a change, and not yet acted on it. */

@@ -63,7 +63,8 @@ class OwnClientIT {
     void theDefaultClientFindsAnotherServerWithoutBeingTold() {
         cluster.machine(agent.node()).powerOff();
         try {
-            await("another leader", LIMIT).until(() -> !cluster.leaders().consulOfMost().equals(agent.node()));
+            await("another leader", LIMIT)
+                    .until(() -> !cluster.leaders().consulOfMost().equals(agent.node()));
             await("a write", LIMIT).untilAsserted(() -> cluster.consul().kv().put("written", "elsewhere"));
         } finally {
             cluster.machine(agent.node()).powerOn();

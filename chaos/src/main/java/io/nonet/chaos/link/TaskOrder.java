@@ -228,8 +228,7 @@ public final class TaskOrder {
     public List<TaskProbe.Seen> probe(boolean expectsEffect) {
         Map<Machine, ObjectNode> orders = orders("", Outsider::probed);
         orders.values()
-                .removeIf(order ->
-                        order.path("calls").isEmpty() && order.path("peers").isEmpty());
+                .removeIf(order -> probe.toClosedPort() && order.path("peers").isEmpty());
         return Parallel.map(List.copyOf(orders.entrySet()), order -> {
                     Machine machine = order.getKey();
                     List<String> words =

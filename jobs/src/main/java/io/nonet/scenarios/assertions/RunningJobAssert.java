@@ -2,6 +2,7 @@ package io.nonet.scenarios.assertions;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.health.ClientView;
@@ -46,6 +47,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
      */
     public RunningJobAssert hasHealthyAllocations(int count) {
         JobVersion version = version();
+        awaitReportsOfStarts(version);
         Uptime uptime = Uptime.forAssertion(version.model(), actual.cluster());
         AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(version, count, uptime));
         if (requireNonNull(unproven.get()).isEmpty()) {
@@ -67,6 +69,26 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     .ifPresent(lack -> failWithMessage("Expected job %s to stay healthy, but %s", actual.id(), lack));
         }
         return this;
+    }
+
+    /** A task may serve for seconds before Nomad knows that it has started, as during an election. */
+    private void awaitReportsOfStarts(JobVersion version) {
+        Supplier<Boolean> areKnown = () -> {
+            List<Allocation> pending = version.history().allocations().stream()
+                    .filter(one -> one.clientStatus().equals("pending"))
+                    .toList();
+            return pending.stream()
+                    .noneMatch(new ClientView(actual.cluster(), version.model(), pending)::hasStartedUnreported);
+        };
+        try {
+            if (!areKnown.get()) {
+                Polling.await("the clients' reports on job " + actual.id(), Polling.SOON)
+                        .pollInSameThread()
+                        .until(areKnown::get);
+            }
+        } catch (ConditionTimeoutException | ClientException e) {
+            // The assertion's own look tells what is wrong.
+        }
     }
 
     private JobVersion version() {
@@ -111,7 +133,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         }
         long running = all.stream()
                 .map(AllocationHealth::allocation)
-                .filter(one -> RunningJob.isMeantToRunAndDoes(one)
+                .filter(one -> (RunningJob.isMeantToRunAndDoes(one) || view.hasStartedUnreported(one))
                         && view.whyNotServing(one).isEmpty())
                 .count();
         if (running != count) {
@@ -247,11 +269,13 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         return this;
     }
 
-    /** So that the result does not depend on how soon after a submission it is asked for. */
+    /** So that the result does not depend on how soon after a submission or a scaling it is asked for. */
     private static void awaitScheduler(JobVersion version) {
         Polling.await("the evaluation of job " + version.spec().id(), Polling.SOON)
                 .until(() -> version.history().evaluations().stream()
-                        .noneMatch(one -> one.status().equals("pending") && one.createIndex() == version.index()));
+                        .noneMatch(one -> one.status().equals("pending")
+                                && one.createIndex() >= version.index()
+                                && one.triggeredBy().matches("job-register|job-scaling")));
     }
 
     /**

@@ -99,6 +99,14 @@ public final class ClientView {
                 : allocation.isRunning() || isUnseen(allocation);
     }
 
+    /** Whether it should run and does, on a machine that is not isolated, although Nomad still calls it pending. */
+    public boolean hasStartedUnreported(Allocation allocation) {
+        return allocation.clientStatus().equals("pending")
+                && allocation.desiredStatus().equals("run")
+                && runs(allocation)
+                && !isIsolated(allocation);
+    }
+
     /** Whether its client has been told to stop it, and can hear that. */
     public boolean isStopping(Allocation allocation) {
         return !allocation.desiredStatus().equals("run") && !isUnseen(allocation) && canReport(allocation);
