@@ -2,7 +2,6 @@ package io.nonet.scenarios.assertions;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.health.ClientView;
@@ -47,7 +46,6 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
      */
     public RunningJobAssert hasHealthyAllocations(int count) {
         JobVersion version = version();
-        awaitReportsOfStarts(version);
         Uptime uptime = Uptime.forAssertion(version.model(), actual.cluster());
         AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(version, count, uptime));
         if (requireNonNull(unproven.get()).isEmpty()) {
@@ -69,26 +67,6 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     .ifPresent(lack -> failWithMessage("Expected job %s to stay healthy, but %s", actual.id(), lack));
         }
         return this;
-    }
-
-    /** A task may serve for seconds before Nomad knows that it has started, as during an election. */
-    private void awaitReportsOfStarts(JobVersion version) {
-        Supplier<Boolean> areKnown = () -> {
-            List<Allocation> pending = version.history().allocations().stream()
-                    .filter(one -> one.clientStatus().equals("pending"))
-                    .toList();
-            return pending.stream()
-                    .noneMatch(new ClientView(actual.cluster(), version.model(), pending)::hasStartedUnreported);
-        };
-        try {
-            if (!areKnown.get()) {
-                Polling.await("the clients' reports on job " + actual.id(), Polling.SOON)
-                        .pollInSameThread()
-                        .until(areKnown::get);
-            }
-        } catch (ConditionTimeoutException | ClientException e) {
-            // The assertion's own look tells what is wrong.
-        }
     }
 
     private JobVersion version() {
@@ -120,6 +98,12 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                 actual.cluster(),
                 version.model(),
                 byAgents.stream().map(AllocationHealth::allocation).toList());
+        // A task may serve for seconds before Nomad knows that it has started, as during an election.
+        for (AllocationHealth one : byAgents) {
+            if (view.hasStartedUnreported(one.allocation())) {
+                return Optional.of("Nomad has not heard that " + describe(one.allocation()) + " runs");
+            }
+        }
         List<AllocationHealth> all = byAgents.stream()
                 .map(one -> view.whyNotServing(one.allocation())
                         .map(reason -> new AllocationHealth(one.allocation(), List.of(reason)))
@@ -133,7 +117,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         }
         long running = all.stream()
                 .map(AllocationHealth::allocation)
-                .filter(one -> (RunningJob.isMeantToRunAndDoes(one) || view.hasStartedUnreported(one))
+                .filter(one -> RunningJob.isMeantToRunAndDoes(one)
                         && view.whyNotServing(one).isEmpty())
                 .count();
         if (running != count) {
