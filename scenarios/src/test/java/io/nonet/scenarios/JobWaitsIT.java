@@ -153,10 +153,12 @@ class JobWaitsIT {
             boolean reverts = change.contains("rollback") || change.equals("resubmitted");
             boolean hasCanary = reverts || change.contains("canary") || change.contains("deployment");
             String periodic = "periodic { cron = \"0 3 1 1 *\" }\n";
+            // A busy client may take more than a second to notice a crash, and then calls the canary healthy.
+            int healthySeconds = change.equals("crashing canary") ? 5 : 1;
             return switch (type) {
                 case "service" ->
-                    "update {\n min_healthy_time = \"1s\"\n auto_revert = %b\n canary = %d\n }"
-                            .formatted(reverts, hasCanary ? 1 : 0);
+                    "update {\n min_healthy_time = \"%ds\"\n auto_revert = %b\n canary = %d\n }"
+                            .formatted(healthySeconds, reverts, hasCanary ? 1 : 0);
                 case "undeployed" -> "update { max_parallel = 0 }";
                 case "dispatched" -> "type = \"batch\"\nparameterized {}";
                 case "periodic" -> "type = \"batch\"\n" + periodic;
