@@ -75,6 +75,7 @@ public final class SshLink {
         }
         streams = Optional.of(opened);
         givenUpAt = null;
+        tunnels.values().forEach(Tunnel::endSilence);
         // The first measurement, which the time limits follow.
         run(opened, limit, List.of("true"), InputStream.nullInputStream());
         return opened;
@@ -92,7 +93,7 @@ public final class SshLink {
     synchronized int forward(String host, int port) throws IOException {
         Tunnel tunnel = tunnels.get(host + ":" + port);
         if (tunnel == null) {
-            tunnel = new Tunnel(() -> streams.filter(Streams::areOpen).map(open -> open.connect(host, port)));
+            tunnel = new Tunnel(() -> streams.filter(Streams::areOpen), host, port);
             tunnels.put(host + ":" + port, tunnel);
         }
         return tunnel.port();

@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -212,6 +213,27 @@ class SshMachineTest {
                     assertThat(client.getInputStream().readNBytes(sent.length)).isEqualTo(sent);
                 }
                 accepted.shutdownOutput();
+                assertThat(client.getInputStream().read()).isNegative();
+            }
+        }
+    }
+
+    @Test
+    void connectionIsSilentAfterAPowerCutUntilTheMachineIsBack() throws IOException {
+        SshMachine machine = machine();
+        try (ServerSocket agent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            InetSocketAddress way = machine.loopback(agent.getLocalPort()).orElseThrow();
+            try (Socket client = new Socket(way.getAddress(), way.getPort());
+                    Socket accepted = agent.accept()) {
+                accepted.getOutputStream().write('x');
+                assertThat(client.getInputStream().read()).isEqualTo('x');
+
+                machine.powerOff();
+                client.setSoTimeout(700);
+                assertThatThrownBy(client.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+
+                machine.powerOn();
+                client.setSoTimeout((int) LIMIT.toMillis());
                 assertThat(client.getInputStream().read()).isNegative();
             }
         }
