@@ -17,7 +17,6 @@ import io.nonet.scenarios.workload.StartWatch.StoppedTask;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -148,7 +147,7 @@ final class JobWait {
 
     private Optional<String> hopeless(JobState state) {
         if (state.version().isStopped()) {
-            return Optional.of("it was stopped");
+            return lasting(Optional.of(new Standstill(Setback.FINAL, "it was stopped")));
         }
         if (endedBefore == null) {
             endedBefore = new HashSet<>();
@@ -167,15 +166,14 @@ final class JobWait {
                     : e;
         }
         state.unplaced().stream().filter(warned::add).map(this::masked).forEach(warnings);
-        return state.deployment()
+        return lasting(state.deployment()
                 .flatMap(JobWait::halt)
-                .or(() -> expectsFailure
-                        ? Optional.empty()
-                        : lasting(Standstill.of(state).or(() -> isolatedCopy(state))));
+                .or(() ->
+                        expectsFailure ? Optional.empty() : Standstill.of(state).or(() -> isolatedCopy(state))));
     }
 
     private Optional<Standstill> isolatedCopy(JobState state) {
-        ClientView faults = new ClientView(job.cluster(), state.version().model(), List.of());
+        ClientView faults = ClientView.ofFaults(job.cluster(), state.version().model());
         return state.allocations().stream()
                 .filter(one ->
                         withChecks && one.clientStatus().matches("lost|unknown") && !without.contains(one.nodeName()))
@@ -196,13 +194,13 @@ final class JobWait {
                 .map(Standstill::reason);
     }
 
-    private static Optional<String> halt(Deployment deployment) {
+    private static Optional<Standstill> halt(Deployment deployment) {
         // After a rollback, the next look has the restored version.
         if (deployment.status().equals("failed") && !JobVersion.rollsBack(deployment)) {
-            return Optional.of("its deployment has failed");
+            return Optional.of(new Standstill(Setback.FINAL, "its deployment has failed"));
         }
         if (deployment.status().equals("paused")) {
-            return Optional.of("its deployment is paused");
+            return Optional.of(new Standstill(Setback.FINAL, "its deployment is paused"));
         }
         return Optional.empty();
     }

@@ -50,6 +50,11 @@ public final class ClientView {
         looks.putAll(Parallel.byItem(nodes, node -> machine(node).flatMap(LiveTasks::on)));
     }
 
+    /** Looks at no machine, and goes by the active faults. */
+    public static ClientView ofFaults(Cluster cluster, JobModel job) {
+        return new ClientView(cluster, job, List.of());
+    }
+
     private Optional<Machine> machine(String node) {
         return cluster.machines().stream()
                 .filter(machine -> machine.node().name().equals(node))
@@ -70,10 +75,7 @@ public final class ClientView {
     }
 
     private List<TaskBlock> tasks(Allocation allocation) {
-        return job.groups().stream()
-                .filter(group -> group.name().equals(allocation.taskGroup()))
-                .flatMap(group -> group.tasks().stream())
-                .toList();
+        return job.tasksOf(allocation.taskGroup());
     }
 
     private Optional<LiveTasks> look(Allocation allocation) {

@@ -7,7 +7,7 @@ import java.time.Duration;
  * find setbacks. Most are guesses, which end a wait early only where nobody has said how long it may take.
  */
 public enum Setback {
-    /** Nomad has stopped the job or given it up, or will try again only after the wait's limit. */
+    /** Nomad has stopped, paused or given up the job, or will try again only after the wait's limit. */
     FINAL(Limit.OF_CALLER, 0),
     /** Nomad has nothing under way for what is missing. Its watchers of deployments and drains act in batches, about once a second. */
     NO_PLAN(Limit.OF_CALLER, 4),

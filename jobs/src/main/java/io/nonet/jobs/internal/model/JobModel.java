@@ -83,6 +83,13 @@ public record JobModel(
         return groups.stream().anyMatch(GroupBlock::usesVault);
     }
 
+    public List<TaskBlock> tasksOf(String group) {
+        return groups.stream()
+                .filter(one -> one.name().equals(group))
+                .flatMap(one -> one.tasks().stream())
+                .toList();
+    }
+
     public List<TaskBlock> tasks() {
         return groups.stream().flatMap(group -> group.tasks().stream()).toList();
     }

@@ -11,6 +11,7 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.CheckAnswer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -124,32 +125,51 @@ public final class Outlook {
                 .anyMatch(task -> task.state().equals("pending"));
     }
 
+    /** @param reason follows the allocation's name */
+    private record Found(Setback setback, Duration lasted, String reason) {}
+
     private Optional<String> reason(Watched own, Allocation allocation) {
         Duration time = timeline.since(own.since);
+        return setbacks(own, allocation, time).stream()
+                .filter(found -> job.isEndedBy(found.setback(), found.lasted()))
+                .map(Found::reason)
+                .findFirst()
+                .or(() -> Optional.of("is not healthy after " + Phrases.time(time))
+                        .filter(any -> time.compareTo(limit) > 0));
+    }
+
+    private List<Found> setbacks(Watched own, Allocation allocation, Duration time) {
+        List<Found> found = new ArrayList<>();
         Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
         // One with a failed task is about to end, and Nomad may replace it.
         if (verdict != null
                 && Boolean.FALSE.equals(verdict.healthy())
                 && allocation.taskStates().values().stream().noneMatch(TaskState::failed)) {
-            return Optional.of("is not healthy after " + Phrases.time(time)
-                    + ", and Nomad has marked it as unhealthy for good (healthy_deadline)");
+            found.add(new Found(
+                    Setback.FINAL,
+                    time,
+                    "is not healthy after " + Phrases.time(time)
+                            + ", and Nomad has marked it as unhealthy for good (healthy_deadline)"));
         }
-        if (own.ownKills >= MOST_KILLS && job.isEndedBy(Setback.REPEATED_FAILURE, time)) {
-            return Optional.of("was restarted " + MOST_KILLS + " times by its check_restart, and never got healthy");
+        if (own.ownKills >= MOST_KILLS) {
+            found.add(new Found(
+                    Setback.REPEATED_FAILURE,
+                    time,
+                    "was restarted " + MOST_KILLS + " times by its check_restart, and never got healthy"));
         }
-        for (Map.Entry<String, TaskState> task : new TreeMap<>(allocation.taskStates()).entrySet()) {
-            Duration delay = EventType.restartDelay(task.getValue()).orElse(Duration.ZERO);
-            if (delay.compareTo(limit) > 0) {
-                return Optional.of(
-                        "waits for task " + task.getKey() + ", which Nomad restarts only in " + Phrases.time(delay));
-            }
-        }
+        new TreeMap<>(allocation.taskStates()).forEach((task, state) -> EventType.restartDelay(state)
+                .filter(delay -> delay.compareTo(limit) > 0)
+                .ifPresent(delay -> found.add(new Found(
+                        Setback.FINAL,
+                        time,
+                        "waits for task " + task + ", which Nomad restarts only in " + Phrases.time(delay)))));
         Duration withError = timeline.since(own.errorSince);
-        if (own.error.isPresent() && job.isEndedBy(Setback.SAME_ERROR, withError)) {
-            return Optional.of("has answered its check with " + own.error.get() + " for "
-                    + Phrases.time(withError.truncatedTo(ChronoUnit.MINUTES))
-                    + ". If that is a part of its start, give it a healthy_deadline, and Nonet waits as long");
-        }
-        return time.compareTo(limit) > 0 ? Optional.of("is not healthy after " + Phrases.time(time)) : Optional.empty();
+        own.error.ifPresent(error -> found.add(new Found(
+                Setback.SAME_ERROR,
+                withError,
+                "has answered its check with " + error + " for "
+                        + Phrases.time(withError.truncatedTo(ChronoUnit.MINUTES))
+                        + ". If that is a part of its start, give it a healthy_deadline, and Nonet waits as long")));
+        return found;
     }
 }
