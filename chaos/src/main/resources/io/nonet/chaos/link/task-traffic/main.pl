@@ -97,7 +97,8 @@ sub converge_proxies {
 sub converge {
     my ($answers, $is_forced) = @_;
     my $orders = $state->{orders};
-    my $tasks = %$orders ? Tasks::all() : {};
+    # A cut goes by the addresses of nodes alone.
+    my $tasks = (grep { $_->{action} ne 'cut' } values %$orders) ? Tasks::all() : {};
     $tasks->{$_}{older} = $state->{older}{$_} //= [Tasks::older_connections(@{ $tasks->{$_}{shared} })] for keys %$tasks;
     delete $state->{older} unless %$orders;
     Orders::resolve($_, $tasks, $answers, now()) for values %$orders;
