@@ -115,15 +115,14 @@ public final class Leaders {
 
     private void requireLed(AgentSystem system, NodeSpec node) {
         String name = system.agent().title();
+        String advice = ". Pass what cluster.leaders()." + system.agent().label() + "() has returned before the fault.";
         if (!node.is(system.agent().servers())) {
-            throw new IllegalArgumentException(node.name() + " is no " + name + " server, so it has never led " + name
-                    + ". Pass what cluster.leaders()." + system.agent().label() + "() has returned before the fault.");
+            throw new IllegalArgumentException(
+                    node.name() + " is no " + name + " server, so it has never led " + name + advice);
         }
         if (!cluster.seenLeaders.contains(Map.entry(system.agent(), node.name())) && !hasLedByItsLog(system, node)) {
-            throw new IllegalArgumentException(
-                    node.name() + " has not led " + name + " during this test, so no election"
-                            + " is needed for another leader. Pass what cluster.leaders()."
-                            + system.agent().label() + "() has returned before the fault.");
+            throw new IllegalArgumentException(node.name() + " has not led " + name
+                    + " during this test, so no election" + " is needed for another leader" + advice);
         }
     }
 

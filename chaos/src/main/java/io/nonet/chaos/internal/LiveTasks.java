@@ -1,14 +1,9 @@
 package io.nonet.chaos.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -28,20 +23,12 @@ public record LiveTasks(String node, Set<String> lines) {
     /** The script knows how these start their tasks. */
     public static final Set<String> DRIVERS = Set.of("docker", "exec", "java", "raw_exec");
 
-    private static final List<String> COMMAND = List.of("perl", "-e", script());
+    private static final List<String> COMMAND = List.of("perl", "-e", Resources.text(LiveTasks.class, "live-tasks.pl"));
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Map<Cluster, List<LiveTasks>> AT_POWER_CUTS = Collections.synchronizedMap(new WeakHashMap<>());
 
     public LiveTasks {
         lines = Set.copyOf(lines);
-    }
-
-    private static String script() {
-        try (InputStream script = LiveTasks.class.getResourceAsStream("live-tasks.pl")) {
-            return new String(requireNonNull(script).readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /**

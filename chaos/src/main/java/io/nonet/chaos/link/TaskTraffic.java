@@ -1,8 +1,5 @@
 package io.nonet.chaos.link;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import io.nonet.client.nomad.NomadAcl;
@@ -13,9 +10,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.config.MachineFile;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,12 +75,7 @@ public record TaskTraffic(Cluster cluster) {
     void install(List<Machine> machines, boolean readsServices) {
         List<MachineFile> files = new ArrayList<>();
         for (String name : SCRIPTS) {
-            try (InputStream script = TaskTraffic.class.getResourceAsStream("task-traffic/" + name)) {
-                files.add(new MachineFile(
-                        FOLDER + name, new String(requireNonNull(script, name).readAllBytes(), UTF_8), 0600));
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot read the script " + name, e);
-            }
+            files.add(new MachineFile(FOLDER + name, Resources.text(TaskTraffic.class, "task-traffic/" + name), 0600));
         }
         if (readsServices && cluster.topology().acl()) {
             NomadAcl acl = cluster.nomad().acl();

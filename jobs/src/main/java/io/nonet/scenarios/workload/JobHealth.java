@@ -76,7 +76,7 @@ record JobHealth(RunningJob job) {
                 .map(completion)
                 .toList();
         // The servers report their allocations as healthy for some more seconds.
-        ClientView faults = new ClientView(job.cluster(), job.model(), List.of());
+        ClientView faults = ClientView.ofFaults(job.cluster(), job.model());
         return job.allocations().stream()
                 .map(allocation -> allocation.isRunning() && faults.isOff(allocation)
                         ? new AllocationHealth(allocation, List.of("its machine is off"))

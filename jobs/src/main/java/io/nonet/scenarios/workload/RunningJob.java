@@ -470,7 +470,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
 
     /** The allocations that run and should run by Nomad's word, without those on a machine whose power a fault has cut. */
     public List<Allocation> running() {
-        ClientView faults = new ClientView(cluster, model, List.of());
+        ClientView faults = ClientView.ofFaults(cluster, model);
         return allocations().stream()
                 .filter(one -> isMeantToRunAndDoes(one) && !faults.isOff(one))
                 .toList();

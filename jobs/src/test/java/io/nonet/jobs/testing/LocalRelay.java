@@ -1,8 +1,8 @@
 package io.nonet.jobs.testing;
 
-import io.nonet.jobs.internal.Resources;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.internal.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

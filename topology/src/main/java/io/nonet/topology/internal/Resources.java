@@ -1,4 +1,4 @@
-package io.nonet.jobs.internal;
+package io.nonet.topology.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;

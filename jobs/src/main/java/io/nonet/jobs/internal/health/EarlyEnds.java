@@ -67,9 +67,7 @@ public final class EarlyEnds {
         try {
             for (Allocation allocation : version.history().allocations()) {
                 if (allocations.contains(allocation.id())) {
-                    version.model().groups().stream()
-                            .filter(group -> group.name().equals(allocation.taskGroup()))
-                            .flatMap(group -> group.tasks().stream())
+                    version.model().tasksOf(allocation.taskGroup()).stream()
                             .filter(TaskBlock::lasts)
                             .forEach(task -> check(allocation, task.name()));
                 }

@@ -176,9 +176,7 @@ public final class JobVersion {
     }
 
     private boolean isMain(Allocation allocation, String task) {
-        return model.groups().stream()
-                .filter(group -> group.name().equals(allocation.taskGroup()))
-                .flatMap(group -> group.tasks().stream())
+        return model.tasksOf(allocation.taskGroup()).stream()
                 .noneMatch(block -> block.name().equals(task) && !block.isMain());
     }
 
