@@ -66,6 +66,7 @@ final class Play {
     private int releases;
     private int count;
     private long calmSince;
+    private long faultSince;
     private long trafficSince;
     private boolean isSpoiled;
 
@@ -334,7 +335,7 @@ final class Play {
     }
 
     private void changed(boolean spoils) {
-        calmSince = now();
+        calmSince = Math.max(calmSince, now());
         isSpoiled |= spoils;
     }
 
@@ -356,6 +357,7 @@ final class Play {
 
     private void hit(Step step, Function<NodeSpec, Injection> inject) {
         heal();
+        faultSince = now();
         fault = Optional.of(inject.apply(touch(step)));
         // A deployment may run out of time meanwhile.
         isSpoiled |= played.type() == Type.WITH_CANARY;
@@ -365,8 +367,10 @@ final class Play {
         if (fault.isPresent()) {
             fault.get().close();
             fault = Optional.empty();
+            // TCP waits up to as long again before it retries. Until then Nomad's client does not know that its
+            // instance is lost.
+            calmSince = now() + (isolated.isPresent() && played.type().isEverywhere() ? now() - faultSince : 0);
             isolated = Optional.empty();
-            calmSince = now();
         }
     }
 
