@@ -211,10 +211,6 @@
                             <reuseForks>true</reuseForks>
                             <runOrder>balanced</runOrder>
                             <runOrderStatisticsFileChecksum>scenarios</runOrderStatisticsFileChecksum>
-                            <systemPropertyVariables>
-                                <!-- For SurvivalScenario. TryIT has all its disturbances. -->
-                                <nonet.job.against>drained-client</nonet.job.against>
-                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                     <execution>

@@ -16,7 +16,7 @@
 <style>$unsafe{assets.style()}</style>
 </head>
 <body>
-<header class="verdict v-${Words.of(report.status())}">
+<header class="verdict v-${report.status().map(Words::of).orElse("not-tried")}">
 <h1>nonet try</h1>
 <p class="outcome">${report.sentence()}</p>
 @for(var note : report.notes())
@@ -40,16 +40,13 @@
 <section id="job-${i}">
 <h2>${job.name()}: ${job.result()}</h2>
 <p class="note">${String.join(", ", job.files())}@if(job.run().isPresent()) · <a href="${job.run().get()}/report.html">Report of its run</a>@endif</p>
-@if(job.whyNotTried().isPresent())
-<p>${job.whyNotTried().get()}</p>
-@endif
 <ul class="failures">
 @for(var finding : job.findingsWithoutRepeats())
 <li><strong>${finding.title()}</strong> at ${finding.place().toString()}@if(finding.acceptedBecause().isPresent()), accepted: ${finding.acceptedBecause().get()}@endif<pre>${finding.description()}</pre></li>
 @endfor
 </ul>
 @for(var gap : job.notChecked())
-<p class="note">Not checked: ${gap}</p>
+<p class="note">Out of scope: ${gap}</p>
 @endfor
 </section>
 @endfor

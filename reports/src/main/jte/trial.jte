@@ -29,7 +29,7 @@
 <ul>@for(var asked : Survival.asked(run.tried()))<li>${asked}</li>@endfor</ul>
 @endif
 @if(!Survival.notChecked(run.tried()).isEmpty())
-<h3>Not checked</h3>
+<h3>Out of scope</h3>
 <ul>@for(var gap : Survival.notChecked(run.tried()))<li>${gap}</li>@endfor</ul>
 @endif
 @if(!Survival.clusters(run.tried()).isEmpty())

@@ -25,13 +25,12 @@ class DifferencesPageTest {
             and convenience. To test with your own settings, use [`--like`](production.md).
 
             The report of each run lists the differences of its cluster. A result names one only where it bears on the verdict, in a line that begins
-            with `Differs:`. The summary of a repository's jobs has these under "Not checked".
+            with `Differs:`. The summary of a repository's jobs has these under "Out of scope".
 
             | difference | a result names it beside |
             |---|---|
-            | `consul-multiplier` | an election of Consul in a scenario. In a trial: a pass of a job that uses Consul and went through one, or a failure during one |
+            | `consul-multiplier` | an election of Consul in a scenario. A trial gives the election of a lost or isolated leader the default timers |
             | `image-pull` | an outage in which a Docker task started on another client |
-            | `unsynced-writes` | data that was kept after a power cut |
             | `raw-exec`, `bind-mounts` | a pass of a job that needs this setting |
 
             Some disturbances also shorten the timers of templates, and their results say so.

@@ -26,16 +26,18 @@ class FindingsPageTest {
 
             | kind | what it means for the result |
             |---|---|
-            | [failure](#failures) | The job has not survived. |
-            | [open question](#open-questions) | Nonet cannot say yes or no, so the exit code is 2. The JSON of a trial lists these as notes. |
+            | [failure](#failures) | The job has not survived, so the exit code is 1. |
             | [cause](#causes) | It explains a failure of the same disturbance. Start with it, if there is one. |
-            | [note](#notes) | It does not change the result, but you should look at it. |
-            | [context](#context), [detail](#details) | It asks for nothing. The page and `--verbose` show it, and the JSON lists it as a note. |
+            | [gap](#gaps) | The verdict's words would cover something that was not shown. A gap allows no pass, so the exit code is 2. |
+            | [premise](#premises) | The job file calls for something, and the cluster has provided it. It allows a pass. |
+            | [scope](#scope) | It tells what ran, and what was seen meanwhile. It allows a pass. Some of it is only on the page and in `--verbose`. |
+
+            The JSON of a trial gives the last three the kind `note`.
 
             Where Nonet knows the lines to change, the result has them. [`--fix`](reference/fix.md) tries those lines for you.
 
-            If you can live with a finding, or will fix it later, [accept it](reference/repository.md#accept-a-finding) in `nonet.yaml` and give the reason. Nonet still
-            shows it, but it no longer fails the run. Causes and notes need no such entry.
+            If you can live with a failure or a gap, or will fix it later, [accept it](reference/repository.md#accept-a-finding) in `nonet.yaml` and give the reason. Nonet still
+            shows it, but it no longer fails the run. The other kinds need no such entry.
             """;
 
     @Test
@@ -59,11 +61,10 @@ class FindingsPageTest {
     private static String heading(Gravity gravity) {
         return switch (gravity) {
             case LOSS, LASTING, TEMPORARY -> "Failures";
-            case DOUBT -> "Open questions";
+            case DOUBT, GAP -> "Gaps";
             case CAUSE -> "Causes";
-            case NOTE -> "Notes";
-            case CONTEXT -> "Context";
-            case DETAIL -> "Details";
+            case PREMISE -> "Premises";
+            case SCOPE, CONTEXT, DETAIL -> "Scope";
             case WARNING -> "Warnings";
         };
     }
@@ -73,7 +74,7 @@ class FindingsPageTest {
         if (counted != type) {
             return " In a repository's result it counts as [`%1$s`](#%1$s).".formatted(counted.id());
         }
-        boolean keepsFromPassing = type.gravity().compareTo(Gravity.DOUBT) <= 0;
+        boolean keepsFromPassing = type.gravity().isFailure() || type.gravity().isGap();
         return keepsFromPassing && !type.canBeAccepted() ? " You cannot accept it." : "";
     }
 }

@@ -5,7 +5,9 @@ import static io.nonet.client.internal.JsonNodes.valuesOf;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Notes;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -63,8 +65,10 @@ final class RecoveryHelp implements Runnable {
         if (!isStuck && waited.compareTo(patience) < 0) {
             return false;
         }
-        new Procedure(cluster)
-                .warn("%s did not heal by itself within %d s: %s."
+        Notes.add(
+                cluster.timeline(),
+                FindingType.NEEDED_HELP,
+                "%s did not heal by itself within %d s: %s."
                         .formatted(
                                 gossip.system().agent().title(),
                                 waited.toSeconds(),

@@ -3,11 +3,15 @@ package io.nonet.junit;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.LateChecks;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Placed;
+import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Notes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -46,7 +50,21 @@ final class TestSession implements AutoCloseable {
 
     /** Call it once it has its cluster. */
     void takeLateChecks() {
-        lateChecks = Optional.of(LateChecks.open(run.cluster().name()));
+        LateChecks checks = LateChecks.open(run.cluster().name());
+        lateChecks = Optional.of(checks);
+        if (AnnotationSupport.isAnnotated(context.getTestClass(), Scenario.class)) {
+            long start = run.timeline().nanos();
+            checks.add(() -> requireNoGap(Notes.since(run.timeline(), start)));
+        }
+    }
+
+    private static void requireNoGap(List<Finding> notes) {
+        Verdict verdict = Notes.verdict(Verdict.PASSED, notes);
+        if (verdict != Verdict.PASSED) {
+            throw new NotPassed(
+                    verdict,
+                    notes.stream().filter(Notes::isGap).map(Finding::text).collect(Collectors.joining("\n")));
+        }
     }
 
     void runLateChecks() {

@@ -34,7 +34,7 @@ public record Diagnosis(List<Problem> problems, List<Advice> otherChanges) {
         DOES_NOT_START,
         LOSES_DATA,
         NEVER_RECOVERS,
-        /** A job that wrote nothing would probably lose its data. This fails no trial. */
+        /** A job that wrote nothing would probably lose its data. That is a gap, and no failure. */
         DATA_AT_RISK,
         AVOIDABLE_OUTAGE,
         /** What any single instance has. */

@@ -771,12 +771,15 @@ public sealed interface Observation {
         /**
          * Something that a job should do despite a disturbance, and whether it was seen to.
          *
-         * @param id {@link #ANSWERS}, {@link #KEEPS_DATA} or {@link #DOES_WORK}
+         * @param id {@link #ANSWERS}, {@link #CONNECTS}, {@link #KEEPS_DATA} or {@link #DOES_WORK}
          * @param state {@link #SHOWN}, {@link #FAILED} or {@link #NOT_SHOWN}
          * @param evidence what shows that, or what is missing, in whole sentences
          */
         public record Claim(String id, String state, String evidence) {
             public static final String ANSWERS = "answers";
+            /** In place of {@link #ANSWERS}, for a job that got only TCP connections. */
+            public static final String CONNECTS = "connects";
+
             public static final String KEEPS_DATA = "keeps-data";
             public static final String DOES_WORK = "does-work";
 

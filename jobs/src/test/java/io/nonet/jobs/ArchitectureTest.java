@@ -24,6 +24,9 @@ class ArchitectureTest {
     static final ArchTests house = ArchTests.in(HouseRules.class);
 
     @ArchTest
+    static final ArchRule eachNoteHasAType = HouseRules.eachNoteHasAType;
+
+    @ArchTest
     static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
 
     @ArchTest

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.pipeline.internal.Pipeline;
 
@@ -14,6 +15,9 @@ import io.nonet.pipeline.internal.Pipeline;
 class ArchitectureTest {
     @ArchTest
     static final ArchTests house = ArchTests.in(HouseRules.class);
+
+    @ArchTest
+    static final ArchRule eachNoteHasAType = HouseRules.eachNoteHasAType;
 
     @ArchTest
     static void findsTheClasses(JavaClasses classes) {

@@ -18,6 +18,7 @@ import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.LeaderChanged;
+import io.nonet.observe.internal.Notes;
 import io.nonet.operator.Operator;
 import io.nonet.scenarios.internal.RaftLog;
 import io.nonet.scenarios.internal.Safety;
@@ -398,9 +399,11 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     private boolean holdsPreVotes(NodeSpec server, long term) {
         boolean seen = log(server).holdsPreVotes(term).orElseThrow();
         if (seen != VersionFacts.preVote(system.agent()).holdsOn(cluster.topology(), server)) {
-            story.warn(system.agent().title() + " "
-                    + cluster.topology().versions(server).of(system.agent()) + (seen ? " holds" : " holds no")
-                    + " pre-votes, unlike what Nonet knows of that version.");
+            Notes.incident(
+                    cluster.timeline(),
+                    system.agent().title() + " "
+                            + cluster.topology().versions(server).of(system.agent()) + (seen ? " holds" : " holds no")
+                            + " pre-votes, unlike what Nonet knows of that version.");
         }
         return seen;
     }

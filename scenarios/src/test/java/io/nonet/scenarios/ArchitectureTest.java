@@ -26,6 +26,9 @@ class ArchitectureTest {
     static final ArchTests house = ArchTests.in(HouseRules.class);
 
     @ArchTest
+    static final ArchRule eachNoteHasAType = HouseRules.eachNoteHasAType;
+
+    @ArchTest
     static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
 
     /** Otherwise Maven would not find a scenario, or would run it without a cluster. */

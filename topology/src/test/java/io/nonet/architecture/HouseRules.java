@@ -128,6 +128,14 @@ public final class HouseRules {
     public static final ArchRule momentsComeFromTheTimeline =
             noClasses().should().callMethodWhere(calls(System.class, "nanoTime"));
 
+    /** For modules whose warnings stand beside a verdict. {@code Notes} takes the type of each, which says whether it is a gap. */
+    public static final ArchRule eachNoteHasAType = noClasses()
+            .should()
+            .accessTargetWhere(
+                    DescribedPredicate.describe("it is a warning without a type", access -> access.getTarget()
+                            .getFullName()
+                            .matches(".*\\.(Story\\.warn|Observation\\$Step\\.warning)\\(.*")));
+
     private HouseRules() {}
 
     @ArchTest

@@ -44,6 +44,9 @@ class ArchitectureTest {
     static final ArchRule nothingLeadsBackToTheFacade =
             noClasses().that(not(HouseRules.TRIAL_FACADE)).should().dependOnClassesThat(HouseRules.TRIAL_FACADE);
 
+    @ArchTest
+    static final ArchRule eachNoteHasAType = HouseRules.eachNoteHasAType;
+
     /** So a saved round can be judged again in milliseconds. */
     @ArchTest
     static final ArchRule verdictsNeedNoCluster = noClasses()

@@ -4,6 +4,7 @@ import io.nonet.chaos.history.HistoryException;
 import io.nonet.chaos.schedule.ScheduleFileException;
 import io.nonet.digitalocean.LaunchPlan.UnavailableChoiceException;
 import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.ErrorKind;
 import io.nonet.reports.KnownRuns.UnknownRunException;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -48,6 +49,12 @@ public final class ExitCode {
             case INCONCLUSIVE -> INCONCLUSIVE;
             case BUG -> INTERNAL;
         };
+    }
+
+    /** That of the jobs of a repository, whose accepted findings do not count. */
+    public static int of(JobResults results) {
+        Verdict verdict = results.report().verdict();
+        return verdict != Verdict.FAILED && results.has(TrialOutcome.End.CRASHED) ? INTERNAL : of(verdict);
     }
 
     public static int of(TrialOutcome trial) {

@@ -91,7 +91,7 @@ public final class BugCommand extends CliCommand {
             warn(Release.warnings(topology));
             context.host().buildImages(topology);
         });
-        new ScenarioSettings().apply(context.workingDirectory(), Optional.empty(), Map.of(), Keep.ON_FAILURE);
+        new ScenarioSettings().apply(context.workingDirectory(), Map.of(), Keep.ON_FAILURE);
         return run(topologies);
     }
 

@@ -1,41 +1,29 @@
 package io.nonet.cli.test;
 
-import static java.util.Objects.requireNonNull;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.KeyOptions;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.launch.CloudRun;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.launch.UpCommand;
-import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
-import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.ScenarioDescription;
-import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.drills.Mistakes;
-import io.nonet.scenarios.fit.FittedCluster;
-import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NearestWord;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
-import io.nonet.trial.internal.run.ParsedJobs;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.ReflectionSupport;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -161,11 +148,9 @@ public final class ScenarioCommand extends CliCommand {
                 "  ./nonet scenario run node-drain --cluster nonet",
                 "  ./nonet scenario run partition batch --on digitalocean --region sgp1",
                 "  ./nonet scenario run snapshot-rebuild --mistake",
-                "  ./nonet scenario run own-job --job web.nomad",
                 "  ./nonet scenario run leader-election --consul 1.13.9 --nomad 1.4.3",
                 "  ./nonet scenario run rolling-upgrade --system nomad --from 1.4.3 --to 1.6.3",
                 "  ./nonet scenario run half-upgraded --nomad 1.6.1 --to nomad=1.6.3",
-                "  ./nonet scenario run own-job --job web.nomad --var count=3 --key shop/level=info",
                 "  ./nonet scenario run node-drain --repeat 10 --keep always"
             })
     static final class ScenarioRunCommand extends CliCommand {
@@ -189,22 +174,12 @@ public final class ScenarioCommand extends CliCommand {
         private Keep keep = Keep.ON_FAILURE;
 
         @Option(
-                names = "--job",
-                paramLabel = "FILE",
-                description = "The job file for scenario own-job: HCL as for nomad job run, or JSON as nomad job run"
-                        + " -output prints it. file() can read text files beside it. Default: a small web service.")
-        private @Nullable Path job;
-
-        @Option(
                 names = "--mistake",
                 description = "Run drills with their classic mistakes. Such a test passes if the damage shows.")
         private boolean mistake;
 
         @Option(names = "--verbose", description = "Print every step, check and measurement, also of tests that pass.")
         private boolean verbose;
-
-        @Mixin
-        private final KeyOptions fit = new KeyOptions(JobCluster.KEYS);
 
         @Mixin
         private final UpgradeOptions upgrade = new UpgradeOptions();
@@ -227,9 +202,6 @@ public final class ScenarioCommand extends CliCommand {
                             "The cluster",
                             "--like --like-var --layout --config --no-config --cluster --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
                     .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
-                    .add(
-                            "For the scenario own-job",
-                            "--job --stand-ins --var --var-file --key --key-file --nomad-variable --nomad-variable-file --artifact --volume --volume-on --meta --payload --allow-privileged --secret --secret-file --vault-policy --vault-setup --intention --config-entry --registry-login --registry-mirror --proxy --save-topology")
                     .arrangeOptions(line);
         }
 
@@ -240,8 +212,6 @@ public final class ScenarioCommand extends CliCommand {
             List<ScenarioDescription> chosen = names.stream()
                     .distinct()
                     .map(name -> shipped.named(name).orElseThrow(() -> wrong(shipped.unknown(name))))
-                    // First, so that an error in the job file is found before other scenarios have run.
-                    .sorted(Comparator.comparing(scenario -> !scenario.name().equals(ScenarioSettings.OWN_JOB)))
                     .toList();
             if (dryRun) {
                 List<String> listing = options.choice().listing();
@@ -253,19 +223,7 @@ public final class ScenarioCommand extends CliCommand {
                     return ExitCode.OK;
                 }
             }
-            JobCluster jobCluster = new JobCluster(context.host(), fit.settings(), options.choice());
             var unused = settings.settings().number(TrialKeys.SEED);
-            if (job == null) {
-                settings.requireNoJobOptions();
-                jobCluster.requireNoOptions("without --job FILE");
-            }
-            if (settings.settings().isOn(InputKeys.STAND_INS)) {
-                options.choice().goOffline();
-            }
-            Optional<OwnJob> ownJob = Optional.ofNullable(job).map(settings::read);
-            if (ownJob.isPresent() && !names.contains(ScenarioSettings.OWN_JOB)) {
-                throw wrong("--job: expected with scenario " + ScenarioSettings.OWN_JOB + " only");
-            }
             if (repeat < 1) {
                 throw wrong("--repeat: expected at least 1, found " + repeat);
             }
@@ -280,7 +238,6 @@ public final class ScenarioCommand extends CliCommand {
             Map<String, Topology> topologies = new HashMap<>();
             if (cluster.isPresent()) {
                 options.choice().requireAtMostEgressWith("--cluster");
-                jobCluster.requireNoOptions("with --cluster");
                 Topology found = context.open(cluster.get()).topology();
                 options.choice().requireEgress(found);
                 chosen.forEach(scenario -> scenario.requireFit(found));
@@ -306,19 +263,11 @@ public final class ScenarioCommand extends CliCommand {
                             .forEach((agent, version) -> System.setProperty("nonet.upgrade." + agent.label(), version));
                 });
             });
-            ownJob.filter(any -> cluster.isEmpty()).ifPresent(own -> {
-                List<JobFile> files =
-                        JobSettings.read(own.properties()).stream().toList();
-                topologies.computeIfPresent(ScenarioSettings.OWN_JOB, (name, base) -> fitted(jobCluster, base, files));
-                words.computeIfPresent(ScenarioSettings.OWN_JOB, (name, some) -> Stream.concat(
-                                some.stream(), fit.settings().words(List.of(JobCluster.ALLOW_PRIVILEGED)).stream())
-                        .toList());
-            });
             if (cloud.isChosen()) {
                 words.replaceAll((name, some) ->
                         Stream.concat(some.stream(), cloud.words().stream()).toList());
             }
-            settings.apply(context.workingDirectory(), ownJob, words, keep);
+            settings.apply(context.workingDirectory(), words, keep);
             if (cloud.isChosen()) {
                 return runOnDroplets(chosen, topologies, tags);
             }
@@ -340,13 +289,11 @@ public final class ScenarioCommand extends CliCommand {
             }
         }
 
-        /** All scenarios share the largest of their clusters, or that of the user's job. */
+        /** All scenarios share the largest of their clusters. */
         private int runOnDroplets(
                 List<ScenarioDescription> chosen, Map<String, Topology> topologies, Map<String, String> tags) {
-            Topology shared = job != null
-                    ? requireNonNull(topologies.get(ScenarioSettings.OWN_JOB))
-                    : Collections.max(topologies.values(), Comparator.comparingInt(one -> one.nodes()
-                            .size()));
+            Topology shared = Collections.max(topologies.values(), Comparator.comparingInt(one -> one.nodes()
+                    .size()));
             chosen.forEach(
                     scenario -> requireFitOnDroplets(scenario, shared, shared.equals(topologies.get(scenario.name()))));
             if (dryRun) {
@@ -391,21 +338,11 @@ public final class ScenarioCommand extends CliCommand {
             }
         }
 
-        private Topology fitted(JobCluster cluster, Topology base, List<JobFile> files) {
-            cluster.requireUsable(base);
-            try (Parser parser = new Parser(context.host(), base)) {
-                FittedCluster fitted =
-                        cluster.fitted(base, new ParsedJobs(parser.read(files, base, true), List.of()), true);
-                cluster.announce(fitted, files.get(0).name());
-                return cluster.toLaunch(fitted.topology());
-            }
-        }
-
         /** Plans all scenarios, which may refuse one, and only then builds their machine images. Returns the plans by name. */
         private Map<String, ScenarioPlan> prepare(List<ScenarioDescription> chosen) {
             Map<String, ScenarioPlan> plans = new LinkedHashMap<>();
-            chosen.forEach(scenario -> plans.put(
-                    scenario.name(), ScenarioPlan.of(scenario, options.choice(), upgrade, job != null, context)));
+            chosen.forEach(scenario ->
+                    plans.put(scenario.name(), ScenarioPlan.of(scenario, options.choice(), upgrade, context)));
             warn(plans.values().stream()
                     .flatMap(ScenarioPlan::warnings)
                     .distinct()
@@ -416,7 +353,7 @@ public final class ScenarioCommand extends CliCommand {
             if (!cloud.isChosen() && plans.containsKey("web-interfaces")) {
                 context.host().prepareBrowser();
             }
-            if (!cloud.isChosen() || job != null) {
+            if (!cloud.isChosen()) {
                 plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildImages);
             }
             return plans;
@@ -450,6 +387,9 @@ public final class ScenarioCommand extends CliCommand {
 
         /** The message for an unknown name. */
         String unknown(String name) {
+            if (List.of("own-job", "survival").contains(name)) {
+                return "there is no scenario '" + name + "'. To test a job, run ./nonet try FILE";
+            }
             String nearest = NearestWord.to(name, names())
                     .map(word -> "; did you mean " + word + "?")
                     .orElse("");

@@ -31,18 +31,13 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
     /**
      * Makes the plan. Tells the user if the file describes other nodes than the scenario gets, and which versions an upgrade has.
      *
-     * @param hasOwnJob whether the user gave a job file
      * @throws RuntimeException with exit code 64 if the options do not fit the scenario
      * @throws io.nonet.cluster.EnvironmentUnusableException if the versions are not supported
      */
     static ScenarioPlan of(
-            ScenarioDescription scenario,
-            TopologyChoice options,
-            UpgradeOptions upgrade,
-            boolean hasOwnJob,
-            CliContext context) {
+            ScenarioDescription scenario, TopologyChoice options, UpgradeOptions upgrade, CliContext context) {
         if (!UpgradeOptions.SCENARIOS.contains(scenario.name())) {
-            Topology topology = topology(scenario, options, hasOwnJob, context);
+            Topology topology = topology(scenario, options, context);
             scenario.requireVersions(topology);
             return new ScenarioPlan(topology, Optional.empty(), options.words(topology));
         }
@@ -50,7 +45,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
             throw TopologyKeys.BINARIES.wrong(
                     "expected without scenario " + scenario.name() + ", which upgrades between released versions");
         }
-        Upgrades upgrades = upgrade.choose(topology(scenario, options, hasOwnJob, context), options, context);
+        Upgrades upgrades = upgrade.choose(topology(scenario, options, context), options, context);
         context.terminal().say("nonet: " + scenario.name() + ": " + upgrades.text());
         List<String> words = Stream.concat(options.words(upgrades.before()).stream(), upgrades.words().stream())
                 .toList();
@@ -67,13 +62,12 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
                 Release.warnings(topology).stream(), upgrades.stream().flatMap(Upgrades::warnings));
     }
 
-    private static Topology topology(
-            ScenarioDescription scenario, TopologyChoice options, boolean hasOwnJob, CliContext context) {
+    private static Topology topology(ScenarioDescription scenario, TopologyChoice options, CliContext context) {
         Optional<Topology> file = options.inFile();
         if (options.choosesLayout()) {
             Topology chosen = options.temporary(scenario.topology().name());
             if (chosen.like().isPresent()) {
-                return like(chosen, scenario, options, hasOwnJob, context);
+                return like(chosen, scenario, options, context);
             }
             List<String> lacks = scenario.lacks(chosen);
             if (lacks.isEmpty()) {
@@ -82,7 +76,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
             if (!options.nodeWords().isEmpty()) {
                 throw misfit(scenario, String.join(" ", options.nodeWords()), lacks);
             }
-        } else if (file.filter(found -> runsOn(scenario, hasOwnJob, found)).isPresent()) {
+        } else if (file.filter(found -> runsOn(scenario, found)).isPresent()) {
             return options.temporary(scenario.topology().name());
         }
         file.map(ScenarioPlan::shape)
@@ -97,15 +91,11 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
 
     /** The user's cluster, with more clients if that is all it lacks. Otherwise the scenario's own nodes, with the user's behaviour. */
     private static Topology like(
-            Topology chosen,
-            ScenarioDescription scenario,
-            TopologyChoice options,
-            boolean hasOwnJob,
-            CliContext context) {
+            Topology chosen, ScenarioDescription scenario, TopologyChoice options, CliContext context) {
         String folder = chosen.like().orElseThrow().folder();
         Topology own = scenario.topology();
         Needs needs = scenario.test().getAnnotation(Needs.class);
-        if (needs != null && (hasOwnJob || !scenario.name().equals(ScenarioSettings.OWN_JOB))) {
+        if (needs != null) {
             Topology grown = options.choosesNodes() ? chosen : withClients(chosen, needs.clients());
             if (scenario.lacks(grown).isEmpty()) {
                 if (!grown.equals(chosen)) {
@@ -188,14 +178,10 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
     }
 
     /** For a file that has only numbers of nodes. */
-    private static boolean runsOn(ScenarioDescription scenario, boolean hasOwnJob, Topology file) {
-        return switch (scenario.name()) {
-            // It drains a client, so the job needs a second one.
-            case ScenarioSettings.OWN_JOB -> hasOwnJob && file.nomadClients().size() >= 2;
-            case "leader-election" ->
-                file.consulServers().size() >= 3 && file.nomadServers().size() >= 3;
-            default -> false;
-        };
+    private static boolean runsOn(ScenarioDescription scenario, Topology file) {
+        return scenario.name().equals("leader-election")
+                && file.consulServers().size() >= 3
+                && file.nomadServers().size() >= 3;
     }
 
     private static List<Object> shape(Topology topology) {

@@ -14,10 +14,12 @@ import io.nonet.cli.command.Table;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.cluster.internal.StalledConnectionError;
+import io.nonet.junit.ClusterRun;
 import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.ObservationListener;
+import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.reports.model.Words;
 import io.nonet.scenarios.bugs.Bug;
@@ -30,7 +32,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -105,7 +106,6 @@ record ScenarioRunner(
                 }
                 runAll(session.getLauncher(), progress);
             }
-            progress.leftOut.forEach(context.terminal()::print);
             return progress.outcomes();
         });
     }
@@ -162,19 +162,48 @@ record ScenarioRunner(
                 + HumanText.count(topology.nodes().size(), "node") + " with mutual TLS, linked through Toxiproxy.";
     }
 
-    /** Leaves out the tests that need more than the topology has, such as those of Consul where there is none, and says so. */
-    private static PostDiscoveryFilter fitting(
-            ScenarioDescription scenario, Topology topology, ScenarioProgress progress) {
+    /** Leaves out the tests that need more than the topology has, such as those of Consul where there is none. Each is a gap. */
+    private PostDiscoveryFilter fitting(ScenarioDescription scenario, Topology topology, ScenarioProgress progress) {
         return test -> {
             List<String> lacks = test.getSource().orElse(null) instanceof MethodSource source
                     ? scenario.lacks(source.getJavaMethod(), topology)
                     : List.of();
             if (!lacks.isEmpty()) {
-                progress.leftOut.add(scenario.name() + ": not run, since it needs " + String.join(", and ", lacks)
-                        + ": " + test.getDisplayName());
+                leaveOut(scenario, topology, test.getDisplayName(), lacks, progress);
             }
             return FilterResult.includedIf(lacks.isEmpty());
         };
+    }
+
+    /** Gives a test a run without a cluster, so that all reports have it. */
+    private void leaveOut(
+            ScenarioDescription scenario,
+            Topology topology,
+            String test,
+            List<String> lacks,
+            ScenarioProgress progress) {
+        String reason = "It was not run, since it needs " + String.join(", and ", lacks)
+                + ". Run the scenario on a cluster that has that.";
+        progress.say(test + ": " + reason);
+        try (ClusterRun run = ClusterRun.begin(
+                context.workingDirectory(),
+                topology,
+                cluster,
+                scenario.name() + "-not-run",
+                test,
+                0,
+                "./nonet scenario run " + scenario.name())) {
+            run.finish(Verdict.INCONCLUSIVE, reason);
+            progress.begun.accept(run.folder().path());
+            progress.outcomes.add(new TestOutcome(
+                    scenario.name(),
+                    test,
+                    Duration.ZERO,
+                    ExitCode.of(Verdict.INCONCLUSIVE),
+                    Optional.of(run.folder().path()),
+                    Optional.of("not run"),
+                    false));
+        }
     }
 
     /** Prints the progress of tests, which run one after the other. Collects the results, and the run folders from the JUnit extension. */
@@ -183,7 +212,6 @@ record ScenarioRunner(
         private final Clock clock;
         private final Consumer<Path> begun;
         private final List<TestOutcome> outcomes = new ArrayList<>();
-        private final Set<String> leftOut = new LinkedHashSet<>();
 
         private final Set<StockDifference> differences = new CopyOnWriteArraySet<>();
         private final List<Stalled> stalled = new ArrayList<>();

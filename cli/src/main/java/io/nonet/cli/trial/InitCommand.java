@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         header = "Write a first nonet.yaml for the job files in this folder and below.",
         description = {
-            "Examines each job file as nonet try --dry-run does, and notes what it lacks. With that file, nonet try starts all jobs with stand-ins.",
+            "Examines each job file as nonet try --dry-run does, and notes what it lacks. With that file, nonet try starts all jobs: with their own programs, or with stand-ins if those cannot run.",
             "For each template it writes a render command, and asks whether to run it on this computer, since a template can run code. Without a terminal it runs none. It passes over what Git ignores.",
             "Also writes nonet.schema.json, with which editors complete the keys. Never replaces a file."
         },

@@ -4,6 +4,7 @@ import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.AdviceKind;
@@ -35,7 +36,7 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
         }
     }
 
-    /** None after a pass that leaves no doubt about the job's data. */
+    /** None after a pass. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (Step step : steps()) {
@@ -50,7 +51,7 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
         if (worst.isPresent()) {
             return after(worst.get());
         } else if (outcome.result().survived()) {
-            return found(FindingType.EMPTY_VOLUME) ? List.of(testData()) : List.of();
+            return List.of();
         }
         return afterDoubt();
     }
@@ -69,13 +70,13 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
             }
             case DATA_AT_RISK -> {
                 steps.add(testData());
-                // A risk alone fails no trial, so the way to a pass depends on what else there is.
+                // The way to a pass depends on what else there is.
                 Optional<Problem> failure = open.problems().stream()
                         .filter(problem -> problem.severity() != Severity.DATA_AT_RISK)
                         .findFirst();
                 if (failure.isPresent()) {
                     steps.add(after(failure.get()).get(0));
-                } else if (!outcome.result().survived()) {
+                } else if (!outcome.result().disturbances().stream().allMatch(Survival::survived)) {
                     steps.add(afterDoubt().get(0));
                 } else {
                     asCache(worst).ifPresent(steps::add);
@@ -119,6 +120,12 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
         } else if (outcome.result().verdict() == Verdict.VACUOUS) {
             return List.of(new Step("only test that it starts", typed.onlyStarting()));
         }
+        Optional<Step> ofGap = outcome.result().otherFindings().stream()
+                .flatMap(gap -> closing(gap).stream())
+                .findFirst();
+        if (ofGap.isPresent()) {
+            return List.of(ofGap.get());
+        }
         Step again = new Step("try again, once the reason above is gone", typed);
         List<JobTried> all = Survival.byDisturbance(outcome.result().disturbances()).stream()
                 .map(Survival::together)
@@ -134,6 +141,29 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
                         new Step(
                                 "leave out what has no result",
                                 typed.with(TrialKeys.AGAINST, String.join(",", passed))));
+    }
+
+    /** The step that closes a gap, if that is an option. */
+    private Optional<Step> closing(Finding gap) {
+        return Optional.ofNullable(
+                switch (FindingType.of(gap.id()).orElseThrow()) {
+                    case EMPTY_VOLUME, WRITES_AT_STOP, DATA_NOT_CHECKED -> testData();
+                    case NO_WRITES -> ownCheck();
+                    case UNANSWERED_SERVICE ->
+                        outcome.onlyStarts()
+                                ? null
+                                : new Step(
+                                        "name a request that it answers, such as",
+                                        typed + " --request '"
+                                                + gap.subject()
+                                                        .flatMap(Subject::service)
+                                                        .map(name -> name + " ")
+                                                        .orElse("")
+                                                + "GET /PATH'");
+                    case POLLING_BALANCER ->
+                        new Step("send the requests through Traefik", typed.with(TrialKeys.THROUGH, "traefik"));
+                    default -> null;
+                });
     }
 
     private Step change(Problem problem, TryLine command) {

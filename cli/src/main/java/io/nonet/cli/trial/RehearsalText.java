@@ -32,7 +32,9 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
         }
         texts.add("");
         texts.addAll(notes(change, FindingType.CHANGE));
-        texts.addAll(notes(change, FindingType.NOT_REHEARSED));
+        notes(change, FindingType.NOT_REHEARSED).stream()
+                .filter(gap -> !result.reason().contains(gap))
+                .forEach(texts::add);
         texts.addAll(notes(change, FindingType.FAILS_ANYWAY));
         if (!notes(change, FindingType.RUNBOOK).isEmpty()) {
             texts.add("Longest outage: " + outage(change) + ".");
@@ -63,7 +65,7 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
 
     private String verdict(List<JobTried> change) {
         if (result.verdict() == Verdict.PASSED) {
-            return notes(change, FindingType.NOT_REHEARSED).isEmpty() ? "safe" : "safe, as far as it was rehearsed";
+            return "safe";
         }
         if (result.verdict() != Verdict.FAILED) {
             return result.verdict() == Verdict.UNSUPPORTED ? "unsupported" : "inconclusive";
@@ -83,7 +85,7 @@ record RehearsalText(TrialResult result, boolean isVerbose) {
     }
 
     private static boolean hasPassed(List<JobTried> round) {
-        return round.stream().allMatch(one -> one.verdict() == Verdict.PASSED || one.cameBackUnchecked());
+        return round.stream().allMatch(one -> one.verdict() == Verdict.PASSED);
     }
 
     /** A failed step explains what else has gone wrong. */

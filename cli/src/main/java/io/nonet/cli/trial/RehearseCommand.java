@@ -199,9 +199,15 @@ public final class RehearseCommand extends CliCommand {
         } else if (json) {
             terminal.print(TrialJson.of(list.jobs().get(0).name(), worst).toPrettyString());
         } else {
+            Paragraphs.list(
+                            "Accepted:",
+                            results.report().jobs().stream()
+                                    .flatMap(RepositoryOutput::accepted)
+                                    .toList())
+                    .forEach(terminal::print);
             outcomes.forEach(one -> one.page().ifPresent(path -> terminal.print("report: " + path)));
         }
         reports.write(context, results::report);
-        return ExitCode.of(worst);
+        return list instanceof Repository && !results.has(End.REFUSED) ? ExitCode.of(results) : ExitCode.of(worst);
     }
 }

@@ -3,7 +3,6 @@ package io.nonet.cli.trial;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
 import io.nonet.jobs.internal.settings.Settings;
@@ -20,7 +19,6 @@ import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
 import io.nonet.reports.model.RepositoryReport;
 import io.nonet.trial.internal.run.TrialOutcome;
-import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,7 +57,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                 report.jobs().stream().flatMap(RepositoryOutput::accepted).toList()));
         lines.addAll(Paragraphs.list(
                 "Suspicions:", report.jobs().stream().flatMap(this::suspicions).toList()));
-        lines.addAll(Paragraphs.list("Not checked:", report.notChecked()));
+        lines.addAll(Paragraphs.list("Out of scope:", report.notChecked()));
         lines.addAll(nextCommand(given));
         page.ifPresent(path -> lines.addAll(List.of("", "report: " + path)));
         return lines;
@@ -161,7 +159,10 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                 String text =
                         switch (type) {
                             case CANNOT_RUN, UNSUPPORTED, REGRESSION -> one.excerpt();
-                            default -> one.isOfDisturbance() ? one.excerpt() : "";
+                            default ->
+                                one.step().equals(JobReport.START) || one.step().equals(JobReport.DRY_RUN)
+                                        ? ""
+                                        : one.excerpt();
                         };
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
                 if (one.isOfDisturbance() && !own.contains(one.step())) {
@@ -180,40 +181,29 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                 .toList();
     }
 
-    private static Stream<String> accepted(JobReport job) {
+    static Stream<String> accepted(JobReport job) {
         return job.findings().stream()
                 .filter(one -> one.acceptedBecause().isPresent())
                 .collect(Collectors.groupingBy(
                         one -> one.acceptedBecause().orElseThrow(),
                         LinkedHashMap::new,
                         Collectors.mapping(
-                                one -> one.title() + (one.isOfDisturbance() ? "" : " (" + one.excerpt() + ")"),
+                                one -> one.title()
+                                        + (one.isOfDisturbance()
+                                                        || one.excerpt().isEmpty()
+                                                ? ""
+                                                : " (" + one.excerpt() + ")"),
                                 Collectors.joining(", "))))
                 .entrySet()
                 .stream()
                 .map(entry -> job.name() + ": " + entry.getValue() + ". Reason: " + entry.getKey());
     }
 
-    int exitCode() {
-        if (report.status() != Status.INCONCLUSIVE) {
-            return report.status() == Status.FAILED ? ExitCode.FAILED : ExitCode.OK;
-        }
-        if (report.jobs().stream()
-                .flatMap(job -> results.trialOf(job.name()).stream())
-                .anyMatch(trial -> trial.end() == End.CRASHED)) {
-            return ExitCode.INTERNAL;
-        }
-        boolean isUnsupported = report.jobs().stream()
-                .flatMap(job -> job.findings().stream())
-                .anyMatch(one -> one.isOpen() && one.id().equals(FindingType.UNSUPPORTED.id()));
-        return isUnsupported ? ExitCode.UNUSABLE : ExitCode.INCONCLUSIVE;
-    }
-
     /** {@code docs/formats/repository-result.md} lists the fields. */
     ObjectNode json(Optional<Path> page) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
-                .put("status", report.status().word())
+                .put("status", report.status().map(Status::word).orElse("not tried"))
                 .put("result", report.sentence());
         report.notes().forEach(json.putArray("notes")::add);
         ArrayNode jobs = json.putArray("jobs");
@@ -235,7 +225,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                 .put("file", one.place().file())
                 .put("line", one.place().line())
                 .put("accepted", one.acceptedBecause().orElse(null)));
-        Stream.concat(job.whyNotTried().stream(), job.notChecked().stream()).forEach(json.putArray("notChecked")::add);
+        job.notChecked().forEach(json.putArray("notChecked")::add);
         json.set(
                 "trial",
                 results.trialOf(job.name())

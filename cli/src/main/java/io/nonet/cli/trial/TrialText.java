@@ -10,6 +10,7 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
 import io.nonet.pipeline.internal.findings.OutcomeWords;
 import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.TrialClaims;
@@ -42,11 +43,10 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     List<String> lines() {
         TrialResult result = outcome.result();
         List<JobTried> tried = result.disturbances();
-        boolean hasFailure =
-                result.diagnosis().problems().stream().anyMatch(problem -> problem.severity() != Severity.DATA_AT_RISK);
+        boolean hasFailure = hasFailure();
         // Scripts read by line.
-        List<String> lines = new ArrayList<>(Table.wrap(
-                headline(hasFailure), Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
+        List<String> lines = new ArrayList<>(
+                Table.wrap(headline(), Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
         ofNoDisturbance().flatMap(String::lines).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
         SingleText.sentences(tried).forEach(text -> lines.addAll(Paragraphs.wrap(text, 0)));
         List<String> problems = new ProblemText(shown, isVerbose).lines(result.diagnosis());
@@ -55,6 +55,13 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
             lines.add("");
         }
         outcome.differences().forEach(difference -> lines.addAll(Paragraphs.wrap(Words.describe(difference), 0)));
+        if (!tried.isEmpty() && (isVerbose || !hasFailure)) {
+            lines.addAll(Paragraphs.list(
+                    "Gaps:",
+                    gaps().filter(gap -> !isCoveredByProblem(gap))
+                            .map(this::words)
+                            .toList()));
+        }
         lines.addAll(questions(tried, !isVerbose && hasFailure));
         lines.addAll(
                 isVerbose || tried.isEmpty()
@@ -63,7 +70,26 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         return lines;
     }
 
-    private String headline(boolean hasFailure) {
+    private boolean hasFailure() {
+        return outcome.diagnosis().problems().stream().anyMatch(problem -> problem.severity() != Severity.DATA_AT_RISK);
+    }
+
+    private Stream<Finding> gaps() {
+        return outcome.result().otherFindings().stream().filter(TrialText::isOfWholeTrial);
+    }
+
+    private static boolean isOfWholeTrial(Finding finding) {
+        return FindingType.gravityOf(finding) == Gravity.GAP;
+    }
+
+    private String words(Finding gap) {
+        return gap.id()
+                + gap.location()
+                        .map(at -> " (" + shown.apply(at.file()) + ":" + at.line() + ")")
+                        .orElse("") + ": " + gap.text();
+    }
+
+    private String headline() {
         List<JobTried> tried = outcome.result().disturbances();
         String verdict = "Result: " + OutcomeWords.result(outcome)
                 + (outcome.result().substitutes().standIns() ? ", with stand-ins" : "");
@@ -71,13 +97,14 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 .worst()
                 .map(problem -> "job " + problem.subject().job() + " " + problem.title());
         if (worst.isPresent()) {
-            return verdict + (hasFailure ? " – " : " – but ") + worst.get() + ".";
+            return verdict + " – " + worst.get() + ".";
         } else if (tried.isEmpty()) {
             return verdict + ".";
         }
         boolean wasDown =
                 tried.stream().anyMatch(one -> SingleText.downtime(one).toSeconds() > 0);
-        return verdict + " – " + TrialSummary.ofDisturbances(tried) + "."
+        return verdict + " – " + TrialSummary.ofDisturbances(tried)
+                + (gaps().findAny().isPresent() && !hasFailure() ? ", but not all was shown." : ".")
                 + TrialClaims.of(tried).stream()
                         .map(claim -> wasDown
                                         && claim.id().equals(Claim.ANSWERS)
@@ -95,11 +122,16 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 .filter(Survival::survived)
                 .toList();
         if (!passed.isEmpty()) {
-            texts.add(passed.stream().map(JobTried::disturbance).collect(Collectors.joining(", ", "Passed: ", ".")));
+            texts.add(passed.stream()
+                    .map(JobTried::disturbance)
+                    .collect(Collectors.joining(
+                            ", ",
+                            outcome.result().substitutes().standIns() ? "Survived by stand-ins: " : "Passed: ",
+                            ".")));
         }
         Map<List<?>, String> notes = new LinkedHashMap<>();
         tried.forEach(one -> notesOf(one)
-                .filter(note -> hasRoom || Findings.isAny(note, FindingType.OTHER_VERSION, FindingType.EMPTY_VOLUME))
+                .filter(note -> hasRoom || FindingType.OTHER_VERSION.matches(note))
                 .forEach(note -> notes.putIfAbsent(
                         List.of(Survival.job(one), note.id(), note.location()),
                         "Note (" + subject(one, tried) + one.disturbance() + "): " + note.text())));
@@ -114,7 +146,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 texts.add("Asked: " + Phrases.some(Survival.asked(tried)));
             }
             texts.addAll(evidence(TrialClaims.of(tried)));
-            texts.addAll(briefGaps());
+            texts.addAll(briefScope());
         }
         texts.add(version() + "The report and --verbose have each disturbance, and all details.");
         return Stream.concat(Stream.of(""), texts.stream().flatMap(text -> Paragraphs.wrap(text, 0).stream()))
@@ -126,7 +158,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     }
 
     /** The disturbances that were left out share a line. */
-    private List<String> briefGaps() {
+    private List<String> briefScope() {
         List<String> gaps = new ArrayList<>(OutcomeWords.notChecked(outcome));
         Map<String, String> leftOut = new LinkedHashMap<>();
         outcome.result()
@@ -139,7 +171,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                     .collect(Collectors.joining(","));
             gaps.add("other disturbances that may harm it (--against " + labels + ")");
         }
-        return gaps.stream().map("Not checked: "::concat).toList();
+        return gaps.stream().map("Out of scope: "::concat).toList();
     }
 
     private List<String> allEvidence(List<JobTried> tried) {
@@ -154,18 +186,17 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         lines.addAll(Paragraphs.list("Assumed:", outcome.assumed()));
         lines.addAll(Paragraphs.list("Made up:", outcome.result().substitutes().madeUp()));
         lines.addAll(Paragraphs.list("Asked:", Survival.asked(tried)));
-        lines.addAll(Paragraphs.list("Not checked:", OutcomeWords.notChecked(outcome)));
+        lines.addAll(Paragraphs.list("Out of scope:", OutcomeWords.notChecked(outcome)));
         lines.addAll(Paragraphs.list("Tried on:", Survival.clusters(tried)));
         version().strip().lines().forEach(lines::add);
         return lines;
     }
 
-    /** A failure has its own paragraph, and what was answered stands under "Asked". */
+    /** A failure and a gap have their own paragraphs, and what was answered stands under "Asked". */
     private static List<String> evidence(List<Claim> claims) {
         return claims.stream()
-                .filter(claim -> !claim.state().equals(Claim.FAILED))
                 .filter(claim ->
-                        !claim.id().equals(Claim.ANSWERS) || claim.state().equals(Claim.NOT_SHOWN))
+                        claim.state().equals(Claim.SHOWN) && !claim.id().equals(Claim.ANSWERS))
                 .map(claim -> TrialClaims.sentence(claim) + " " + claim.evidence())
                 .toList();
     }
@@ -181,7 +212,9 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         }
         return result.disturbances().isEmpty()
                 ? Stream.of(result.reason())
-                : result.otherFindings().stream().map(Finding::text);
+                : result.otherFindings().stream()
+                        .filter(one -> !isOfWholeTrial(one))
+                        .map(Finding::text);
     }
 
     /** A paragraph for each result that is neither yes nor no. Those that say the same share one. */
@@ -227,11 +260,9 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 .filter(finding -> switch (FindingType.gravityOf(finding)) {
                     case CONTEXT -> !hasFailed && (isVerbose || !Survival.survived(one));
                     case DETAIL -> isVerbose;
+                    case GAP -> false;
                     default ->
-                        (isVerbose || !isCoveredByProblem(finding))
-                                && (isVerbose
-                                        || !FindingType.NO_SPARE_CLIENT.matches(finding)
-                                        || !FindingType.PINNED.isIn(one));
+                        isVerbose || !FindingType.NO_SPARE_CLIENT.matches(finding) || !FindingType.PINNED.isIn(one);
                 });
     }
 

@@ -53,8 +53,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs job files on new clusters that fit them, and disturbs the jobs while it sends them requests. Prints their problems, the worst first, with the lines to change.",
             "Without a file it tries all jobs of nonet.yaml, each on its own. ./nonet init writes that file.",
-            "Exit codes: 0 survived, 1 not survived, 2 inconclusive or came back but not checked, 3 unsupported"
-                    + " environment."
+            "Exit codes: 0 survived, 1 not survived, 2 inconclusive or with a gap, 3 unsupported environment."
         },
         footer = {
             "  ./nonet try web.nomad",
@@ -295,7 +294,7 @@ public final class TryCommand extends CliCommand {
             output.lines(page, job.settings()).forEach(terminal::print);
         }
         reports.write(context, () -> report);
-        return output.exitCode();
+        return ExitCode.of(results);
     }
 
     private int finishDryRun(JobResults results, LooseFiles list) {

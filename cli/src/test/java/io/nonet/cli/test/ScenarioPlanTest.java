@@ -78,12 +78,7 @@ class ScenarioPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "own-job, nomad-clients: 2, 8, ams",
-        "own-job, nomad-clients: 1, 9, dc1",
-        "leader-election, consul-servers: 5, 11, ams",
-        "leader-election, nomad-servers: 1, 9, dc1"
-    })
+    @CsvSource({"leader-election, consul-servers: 5, 11, ams", "leader-election, nomad-servers: 1, 9, dc1"})
     void aScenarioRunsOnTheNodesOfTheFileIfItCan(String scenario, String line, int nodes, String datacenter)
             throws IOException {
         write("name: team\nsubnet: 10.83.7.0/24\ndatacenter: ams\n" + line);
@@ -303,7 +298,6 @@ class ScenarioPlanTest {
                 SHIPPED.named(scenario).orElseThrow(),
                 new TopologyChoice(context.host(), options.topology.settings()),
                 options.upgrade,
-                true,
                 context);
     }
 }

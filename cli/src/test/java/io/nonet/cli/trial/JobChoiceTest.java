@@ -80,7 +80,7 @@ class JobChoiceTest {
         repository.write(
                 "nonet.yaml",
                 OTHERS_EXCLUDED
-                        + "jobs: {t: {files: t.tpl, render: 'false', accept: {finding: render-failed, reason: So.}}}");
+                        + "jobs: {t: {files: t.tpl, render: 'false', accept: {finding: [render-failed, not-rendered], reason: So.}}}");
         repository.commit();
         assertThat(repository.run("try", depth)).isEqualTo(ExitCode.OK);
 
@@ -104,7 +104,7 @@ class JobChoiceTest {
         assertThat(repository.folder.resolve("notes")).hasContent("## Notes");
         assertThat(Stream.of("report", "report")
                         .map(file -> repository.run("try", "template", "--dry-run", option, file)))
-                .containsOnly(ExitCode.OK);
+                .containsOnly(ExitCode.INCONCLUSIVE);
     }
 
     @Test

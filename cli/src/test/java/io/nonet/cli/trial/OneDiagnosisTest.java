@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.cli.command.ExitCode;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
@@ -89,16 +90,25 @@ class OneDiagnosisTest {
     }
 
     @Test
-    void aRiskToDataIsToldAndFailsNothing() throws Exception {
+    void aGapAllowsNoPassInAnyOutputUntilItIsAccepted() throws Exception {
         TrialResult result = TestingResults.endedBefore(
                 List.of(), survivedWith(FindingType.UNMOUNTED_VOLUME.finding("Nothing is at /data.")));
+        JobResults open = inRepository(result, "");
 
         assertAllAgree(result);
-        assertThat(inRepository(result, "").report().status()).isEqualTo(Status.PASSED);
-        assertThat(JSON.readTree(Sarif.write(inRepository(result, "").report()))
+        assertThat(result.survived()).isFalse();
+        assertThat(ExitCode.of(open)).isEqualTo(ExitCode.INCONCLUSIVE);
+        assertThat(RepositoryJunitXml.write(open.report())).contains("<error");
+        assertThat(JSON.readTree(Sarif.write(open.report()))
                         .at("/runs/0/results/0/level")
                         .asText())
-                .isEqualTo("warning");
+                .isEqualTo("error");
+
+        JobResults accepted = inRepository(result, "    accept: {finding: unmounted-volume, reason: So.}");
+        assertThat(ExitCode.of(accepted)).isEqualTo(ExitCode.OK);
+        assertThat(RepositoryJunitXml.write(accepted.report()))
+                .contains("<skipped")
+                .doesNotContain("<error");
     }
 
     @Test

@@ -25,9 +25,9 @@ class RenderTest {
     void aDryRunRunsNoCommandUnlessAskedAndDoesNotCallTheJobPassed() {
         repository.write("nonet.yaml", "jobs: {web: {files: a b.tpl, render: touch ran}}");
 
-        assertThat(repository.run("try", "--dry-run", "--junit", "junit.xml")).isEqualTo(ExitCode.OK);
+        assertThat(repository.run("try", "--dry-run", "--junit", "junit.xml")).isEqualTo(ExitCode.INCONCLUSIVE);
         assertThat(repository.folder.resolve("ran")).doesNotExist();
-        assertThat(repository.folder.resolve("junit.xml")).content().contains("<skipped");
+        assertThat(repository.folder.resolve("junit.xml")).content().contains("<error", "not-rendered");
 
         assertThat(repository.run("try", "--dry-run", "--render")).isEqualTo(ExitCode.FAILED);
         assertThat(repository.folder.resolve("ran")).exists();

@@ -294,6 +294,13 @@ public enum KnownDifference {
                 .toList();
     }
 
+    /** Whether the cluster of a run has it. */
+    public boolean holdsOn(Timeline timeline) {
+        return timeline.snapshot().values(Placed.class).stream()
+                .flatMap(placed -> placed.differences().stream())
+                .anyMatch(held -> held.id().equals(id()));
+    }
+
     /** Records that it bears on the verdict of a run. Does nothing if the run's cluster does not have it, or the second time. */
     public void noteOn(Timeline timeline) {
         Observations seen = timeline.snapshot();

@@ -155,6 +155,19 @@ public final class HostImages implements AutoCloseable {
         return first;
     }
 
+    /** Whether the image's registry would give it to the engine, with one of these logins or without any. It pulls nothing. */
+    public boolean canPull(ImageName name, List<RegistryLogin> logins) {
+        return Stream.concat(logins.stream(), Stream.of(RegistryLogin.NONE)).anyMatch(login -> {
+            try (Response response = engine.execute(Request.builder()
+                    .method(Request.Method.GET)
+                    .path("/distribution/" + name.exact() + "/json")
+                    .putHeader("X-Registry-Auth", login.header(RegistryLogins.server(name.registry())))
+                    .build())) {
+                return response.getStatusCode() == 200;
+            }
+        });
+    }
+
     private Optional<String> pullWith(ImageName name, RegistryLogin login, Consumer<String> progress) {
         Request request = Request.builder()
                 .method(Request.Method.POST)

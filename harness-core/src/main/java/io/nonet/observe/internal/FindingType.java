@@ -310,13 +310,93 @@ public enum FindingType {
             "A group without a service, such as a worker, was interrupted. No request can show whether it lost any"
                     + " work.",
             "Give a `--check` that looks at its results."),
+    UNANSWERED_SERVICE(
+            Gravity.GAP,
+            Accept.YES,
+            "A service has given no good answer to any request. Nonet could not ask it, its port leads nowhere, or it answered a guessed request only with errors such as 404.",
+            "Give it a `--request` that succeeds, or a `--check`. To leave it out, name another with `--service`."),
+    UNMOUNTED_VOLUME(
+            Gravity.GAP,
+            Accept.YES,
+            "An image declares a volume, and the job mounts nothing there. So the program probably keeps data"
+                    + " in a place that each new container gets anew. Nonet then advises no second instance and no"
+                    + " canary.",
+            "Mount a `volume` at that path. If the job does not need the files, say so with `--cache /PATH`."),
+    STRANDED_VOLUME(
+            Gravity.GAP,
+            Accept.YES,
+            "An instance has moved to another client, and its volume or bind mount has not. That was empty, so no loss was seen.",
+            "Tie the group to one client with a `constraint`, or use shared storage. If your clients share that path, say so with `--volume-on NAME=shared`."),
+    EMPTY_VOLUME(
+            Gravity.GAP,
+            Accept.YES,
+            "All volumes of a task stayed empty, and nothing shows where it would store its data.",
+            "Make it write with `--records` or `--check`. If the volume need not be used, say so with `--cache /PATH`."),
+    WRITES_AT_STOP(
+            Gravity.GAP,
+            Accept.YES,
+            "A program writes files only when it is told to stop. So it probably keeps state in its memory"
+                    + " until then. Nonet then advises no second instance and no canary.",
+            "Test with `--records` what a crash loses. If the job does not need the files, say so with"
+                    + " `--cache /PATH`."),
+    DATA_NOT_CHECKED(
+            Gravity.GAP,
+            Accept.YES,
+            "A group has written files that may be data, and nothing shows that it still had them after its restart.",
+            "Test its data with `--records` or `--check`. If the job does not need the files, say so with `--cache /PATH`."),
+    NO_WRITES(
+            Gravity.GAP,
+            Accept.YES,
+            "Nonet could not write to a database or a broker, for example because its credentials were refused.",
+            "Remove the reason in the text, check the data with `--records` or `--check`, or do without writes by `--no-writes`."),
+    LUCKY_STOP(
+            Gravity.GAP,
+            Accept.YES,
+            "No request failed, although instances stopped without a `shutdown_delay`. Nonet cannot force the bad moment behind a load balancer, for writes, or for a slow service.",
+            "Add the `shutdown_delay` that the result advises."),
+    LUCKY_RESTART(
+            Gravity.GAP,
+            Accept.YES,
+            "A template restarted several instances at once, and no request happened to meet that moment.",
+            "Let the program reload its file, with `change_mode = \"signal\"`."),
+    POLLING_BALANCER(
+            Gravity.GAP,
+            Accept.YES,
+            "The tags of a service send its callers through Traefik, which by default uses a stopped instance for up to 17 s. The `shutdown_delay` is shorter, and Nonet asked the service directly.",
+            "Test it with `--through traefik`, or with `--through traefik-fast` if yours watches the catalog. Or raise the `shutdown_delay` to 20 s."),
+    YOUNG_ALLOCATION(
+            Gravity.GAP,
+            Accept.YES,
+            "A task restarted within the `grace` of a `check_restart` whose service is in the group. That"
+                    + " grace counts from the start of the allocation, so an older one does not have it. Nonet waits for the end of a grace of up to 2 min.",
+            "Move the service into the task, where the grace begins again with each start."),
+    SETTING_LEFT_OUT(
+            Gravity.GAP,
+            Accept.YES,
+            "The job ran without a setting of its file that may change where or how it runs, such as one of a newer Nomad.",
+            "Choose the version that knows the setting with `--nomad`, or give the variable in the text a value."),
+    NOT_RENDERED(
+            Gravity.GAP,
+            Accept.YES,
+            "The file is a template, and Nonet has not seen the job that it stands for.",
+            "Give it a [render command](reference/templates.md), and add `--render` to a dry run."),
+    NOT_REHEARSED(
+            Gravity.GAP,
+            Accept.YES,
+            "These settings differ, and the cluster did not get them. Nonet replaces addresses, certificates and tokens, and cannot change the roles of running nodes.",
+            "Rehearse the change without them, and test them in another way."),
+    NEEDED_HELP(
+            Gravity.GAP,
+            Accept.NO,
+            "In a scenario, the agents did not find each other again until Nonet made them join.",
+            "Run it again. If it recurs, the text tells what an operator would have to repair."),
     TEMPLATE_RESTART(
             Gravity.CAUSE,
             Accept.NO,
             "A template restarted the tasks because its input changed. Nomad restarts them all at about the same"
                     + " time, and leaves them listed as healthy.",
-            "Let the program reload a file, with `change_mode = \"signal\"`. A `splay` that is much longer than a restart makes it rare"
-                    + " that all instances are down together, but requests to each still fail."),
+            "Let the program reload a file, with `change_mode = \"signal\"`. A `splay` only makes it rare"
+                    + " that all instances are down together, so Nonet tries that moment."),
     UNSTABLE_TEMPLATE(
             Gravity.CAUSE,
             Accept.NO,
@@ -385,6 +465,11 @@ public enum FindingType {
             Accept.NO,
             "Records were lost, and the job mounts nothing where the image declares its volume.",
             "Mount a volume there, and let the server save each write. If it is a cache, say so with `--cache SERVICE`."),
+    WRONG_MOUNT(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Data was lost, and the job has a volume that is mounted at another path than its data, or not at all.",
+            "Mount that volume where the data is, or point the program at the volume."),
     MOVED_MOUNT(
             Gravity.CAUSE,
             Accept.NO,
@@ -557,171 +642,145 @@ public enum FindingType {
             "Slow requests broke off because their instance ended.",
             "Make `shutdown_delay` longer than the slowest answer, or let the program finish its requests within"
                     + " `kill_timeout`."),
-    IGNORED_STOP_SIGNAL(
-            Gravity.NOTE,
-            Accept.NO,
-            "Nomad had to kill a task after its `kill_timeout`.",
-            "Start the program with `exec`, or set the `kill_signal` that it handles."),
-    TWO_AT_ONCE(
-            Gravity.NOTE,
-            Accept.NO,
-            "More copies of a group ran than its `count`.",
-            "If they must not work at the same time, let each take a lock."),
-    BEGUN_AGAIN(
-            Gravity.NOTE,
-            Accept.NO,
-            "Nomad began the interrupted work of a batch job again, from its start.",
-            "Make sure that the work is safe to repeat, and show that with `--check`."),
-    MISSED_LAUNCH(
-            Gravity.NOTE,
-            Accept.NO,
-            "A periodic job was launched less often than its schedule says.",
-            "Let each run also do the work of those that were skipped."),
-    NO_ARTIFACT(
-            Gravity.NOTE,
-            Accept.NO,
-            "No new instance could start while the server of an artifact was away. Nomad keeps no copy of a download.",
-            "Put the artifact into the image, or on a server that is as available as the job must be."),
-    SCALED_COUNT(
-            Gravity.NOTE,
-            Accept.NO,
-            "The group has a `count` beside its block `scaling`. Each run of the file sets it back to that count, whatever it was scaled to.",
-            "Remove the `count`, or run the file with `-preserve-counts`."),
-    RESTARTS(
-            Gravity.NOTE,
-            Accept.NO,
-            "The text tells when Nomad tries again after a task has hung, or has used up its attempts.",
-            "Check that you can live with that time."),
-    YOUNG_ALLOCATION(
-            Gravity.NOTE,
-            Accept.NO,
-            "A task restarted within the `grace` of a `check_restart` whose service is in the group. That"
-                    + " grace counts from the start of the allocation, so an older one does not have it.",
-            "Move the service into the task, where the grace begins again with each start."),
     SPARE_CLIENT(
-            Gravity.NOTE,
+            Gravity.PREMISE,
             Accept.NO,
             "Each instance needs a client of its own, and a canary or a replacement ran on one more. The job"
                     + " passed with that client.",
             "Make sure that your own cluster has one client more than the group has instances."),
     NO_SPARE_CLIENT(
-            Gravity.NOTE,
+            Gravity.PREMISE,
             Accept.NO,
             "No other client could take an instance while its own was away.",
-            "Keep a spare client in production, or accept the gap."),
-    DRAIN_ON_SHUTDOWN(
-            Gravity.NOTE,
-            Accept.NO,
-            "A client drained itself when its agent was restarted, since it has `drain_on_shutdown` and leaves on the stop signal. Nomad does not make it eligible again.",
-            "Let the job survive a drain, and run `nomad node eligibility -enable -self` after each restart."),
+            "Keep a spare client in production, unless you can live with fewer instances."),
     PINNED(
-            Gravity.NOTE,
+            Gravity.PREMISE,
             Accept.NO,
             "Only one client can run the group, so nothing replaces it while that is away.",
             "Relax the constraint, unless the group's data lives there."),
-    OTHER_VERSION(
-            Gravity.NOTE,
-            Accept.NO,
-            "The job has met something that [other versions of Nomad](reference/version-differences.md) do differently.",
-            "Try it with your own version, by `--nomad`."),
     WAITS_FOR_CLIENT(
-            Gravity.NOTE,
+            Gravity.PREMISE,
             Accept.NO,
             "Nomad did not replace an unreachable instance, as the file asks.",
             "If it may run elsewhere, remove `replace = false` or `prevent_reschedule_on_lost`."),
+    DRAIN_ON_SHUTDOWN(
+            Gravity.PREMISE,
+            Accept.NO,
+            "A client drained itself when its agent was restarted, since it has `drain_on_shutdown` and leaves on the stop signal. Nomad does not make it eligible again.",
+            "Let the job survive a drain, and run `nomad node eligibility -enable -self` after each restart."),
+    PROVIDED(
+            Gravity.PREMISE,
+            Accept.NO,
+            "The text tells how the cluster has provided something that the job file calls for, or what Nomad makes of a setting. It is printed as a warning.",
+            "Check that your own cluster does the same."),
+    NOT_COVERED(
+            Gravity.SCOPE,
+            Accept.NO,
+            "The text names something that the verdict does not speak of, such as a disturbance for which the cluster has too few nodes. It is printed as a warning.",
+            "If it matters to you, the text says how to test it."),
+    INCIDENT(
+            Gravity.SCOPE,
+            Accept.NO,
+            "Something happened on the way that no verdict rests on, such as an attempt that was repeated. It is printed as a warning.",
+            "Nothing, unless it recurs."),
+    IGNORED_STOP_SIGNAL(
+            Gravity.SCOPE,
+            Accept.NO,
+            "Nomad had to kill a task after its `kill_timeout`.",
+            "Start the program with `exec`, or set the `kill_signal` that it handles."),
+    TWO_AT_ONCE(
+            Gravity.SCOPE,
+            Accept.NO,
+            "More copies of a group ran than its `count`.",
+            "If they must not work at the same time, let each take a lock."),
+    BEGUN_AGAIN(
+            Gravity.SCOPE,
+            Accept.NO,
+            "Nomad began the interrupted work of a batch job again, from its start.",
+            "Make sure that the work is safe to repeat, and show that with `--check`."),
+    MISSED_LAUNCH(
+            Gravity.SCOPE,
+            Accept.NO,
+            "A periodic job was launched less often than its schedule says.",
+            "Let each run also do the work of those that were skipped."),
+    NO_ARTIFACT(
+            Gravity.SCOPE,
+            Accept.NO,
+            "No new instance could start while the server of an artifact was away. Nomad keeps no copy of a download.",
+            "Put the artifact into the image, or on a server that is as available as the job must be."),
+    SCALED_COUNT(
+            Gravity.SCOPE,
+            Accept.NO,
+            "The group has a `count` beside its block `scaling`. Each run of the file sets it back to that count, whatever it was scaled to.",
+            "Remove the `count`, or run the file with `-preserve-counts`."),
+    RESTARTS(
+            Gravity.SCOPE,
+            Accept.NO,
+            "The text tells when Nomad tries again after a task has hung, or has used up its attempts.",
+            "Check that you can live with that time."),
+    OTHER_VERSION(
+            Gravity.SCOPE,
+            Accept.NO,
+            "The job has met something that [other versions of Nomad](reference/version-differences.md) do differently.",
+            "Try it with your own version, by `--nomad`."),
     DUPLICATE_NAME(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "Nomad gave two allocations the same name and index. That is a bug of Nomad.",
             "Do not tell instances apart by `NOMAD_ALLOC_INDEX`."),
     STALE_VALUE(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "A task is not shown a changed value: its template has `change_mode = \"noop\"`, or is mounted as a single file.",
             "Make sure that the program reads the file again, or roll the job out."),
     NO_TOKEN(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "New instances could not start while Vault was sealed.",
             "Avoid drains and updates while it is sealed."),
     FAILED_UPDATE(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "Nomad gave an update up while Vault was sealed.",
             "Submit it again once Vault is unsealed."),
-    WRITES_AT_STOP(
-            Gravity.NOTE,
-            Accept.NO,
-            "A program writes files only when it is told to stop. So it probably keeps state in its memory"
-                    + " until then. Nonet then advises no second instance and no canary.",
-            "Test with `--records` what a crash loses. If the job does not need the files, say so with"
-                    + " `--cache /PATH`."),
-    EMPTY_VOLUME(
-            Gravity.NOTE,
-            Accept.NO,
-            "All volumes of a task stayed empty, and nothing shows where it would store its data. With `--recovery` the result is inconclusive.",
-            "Make it write with `--records` or `--check`. If the volume need not be used, say so with `--cache /PATH`."),
-    STRANDED_VOLUME(
-            Gravity.NOTE,
-            Accept.NO,
-            "An instance has moved to another client, and its volume or bind mount has not. That was empty, so no loss was seen.",
-            "Tie the group to one client with a `constraint`, or use shared storage. If your clients share that path, say so with `--volume-on NAME=shared`."),
-    UNMOUNTED_VOLUME(
-            Gravity.NOTE,
-            Accept.NO,
-            "An image declares a volume, and the job mounts nothing there. So the program probably keeps data"
-                    + " in a place that each new container gets anew. Nonet then advises no second instance and no"
-                    + " canary.",
-            "Mount a `volume` at that path. If the job does not need the files, say so with `--cache /PATH`."),
-    NO_WRITES(
-            Gravity.NOTE,
-            Accept.NO,
-            "Nonet could not write to a database or a broker, for example because its credentials were refused. If the service"
-                    + " then got only TCP connections, and you gave no check, the result is inconclusive.",
-            "Remove the reason in the text, or check the data with `--records` or `--check`."),
     STOPPED_WITHOUT_DELAY(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "The version that was stopped has no `shutdown_delay`. The other version's delay does not apply to it.",
             "Expect failed requests once, in the release that adds the delay."),
     CANARY_USED(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "Canaries got users' requests before their promotion.",
             "If they should not, give them `canary_tags` that your balancer ignores."),
-    NOT_HIT(Gravity.NOTE, Accept.NO, "The disturbance hit no instance of this group.", "Aim at it with `--service`."),
+    NOT_HIT(Gravity.SCOPE, Accept.NO, "The disturbance hit no instance of this group.", "Aim at it with `--service`."),
     CHANGE(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "The text names the settings and versions that a rehearsal has changed, or what the vendor says against them.",
             "Check that you meant to change them."),
-    NOT_REHEARSED(
-            Gravity.NOTE,
-            Accept.NO,
-            "These settings differ, and the cluster did not get them. Nonet replaces addresses, certificates and tokens, and cannot change the roles of running nodes.",
-            "The result says nothing about them. Test them in another way."),
     FAILS_ANYWAY(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "The job has these findings whenever its instances are replaced, so they do not count against a change.",
             "`nonet try` tells more about them."),
     WAY_BACK(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "The text says what is lost by going back to the old versions, which needs the snapshot from before the upgrade.",
             "Save a snapshot just before you upgrade."),
     RUNBOOK(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "The text has the steps of a rehearsal in their order.",
             "Take the same steps in production."),
     PLAN(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "The text names the settings that differ, and tells whether Nomad replaces the instances.",
             "Check that you meant to change them."),
     BAD_RELEASE(
-            Gravity.NOTE,
+            Gravity.SCOPE,
             Accept.NO,
             "The text tells what Nomad did with a broken version, and when.",
             "Check that you can live with that time."),
@@ -797,13 +856,22 @@ public enum FindingType {
             Accept.NO,
             "Canaries got no request before their promotion.",
             "Make sure that their check is strict, since nothing else tests them."),
+    STAND_INS(
+            Gravity.DETAIL,
+            Accept.NO,
+            "[Stand-ins](reference/real-jobs.md#stand-ins) ran in place of the tasks, so the result is about the job file alone.",
+            "Run the job's own programs where you can."),
     UNUSED_ACCEPT(
             Gravity.WARNING,
             Accept.NO,
             "`nonet.yaml` accepts a finding that did not occur.",
             "If you have fixed it, remove the entry, so that the run fails if it comes back.");
 
-    /** How much a finding weighs, the gravest first. */
+    /**
+     * How much a finding weighs, the gravest first. Whatever is neither a failure nor its cause may stand beside a verdict, and is one of
+     * three things. A gap is something that the verdict's words cover and that was not shown, so it allows no pass. A premise is something
+     * that the job file calls for. The scope is what ran, and what was seen meanwhile.
+     */
     public enum Gravity {
         /** A failure in which data is gone. */
         LOSS,
@@ -811,18 +879,25 @@ public enum FindingType {
         LASTING,
         /** A failure that ends by itself. */
         TEMPORARY,
-        /** Nonet cannot say yes or no. Of several in one result, the first of the table counts. */
+        /** A gap that leaves its disturbance without a verdict. Of several in one result, the first of the table counts. */
         DOUBT,
+        /** A gap of the whole trial, however its disturbances have ended. */
+        GAP,
         /** It has led to a failure. */
         CAUSE,
-        /** It asks for something, whatever the verdict. */
-        NOTE,
-        /** It helps to understand a result that is no yes. */
+        PREMISE,
+        /** A part of the scope that is always told. */
+        SCOPE,
+        /** A part of the scope that helps to understand a result that is no yes. */
         CONTEXT,
-        /** It asks for nothing. */
+        /** A part of the scope that only the full result has. */
         DETAIL,
         /** It is about {@code nonet.yaml}, and not about a job. */
         WARNING;
+
+        public boolean isGap() {
+            return this == DOUBT || this == GAP;
+        }
 
         public boolean isFailure() {
             return compareTo(TEMPORARY) <= 0;
@@ -854,7 +929,7 @@ public enum FindingType {
 
     /** That of one finding. A failure that was not held against the job is only a detail. */
     public static Gravity gravityOf(Finding finding) {
-        Gravity usual = of(finding.id()).map(FindingType::gravity).orElse(Gravity.NOTE);
+        Gravity usual = of(finding.id()).map(FindingType::gravity).orElse(Gravity.SCOPE);
         return switch (finding.kind()) {
             case Finding.FAILURE -> usual.isFailure() ? usual : Gravity.LASTING;
             case Finding.CAUSE -> Gravity.CAUSE;

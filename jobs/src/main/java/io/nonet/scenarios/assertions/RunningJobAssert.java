@@ -157,7 +157,15 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         if (completed.size() != count || completed.values().stream().anyMatch(times -> times != 1)) {
             failWithMessage(
                     "Expected job %s to have completed %d allocations, each once, but it completed %s:%n%s",
-                    actual.id(), count, completed, listed(health(version), AllocationHealth::toString));
+                    actual.id(),
+                    count,
+                    completed,
+                    listed(
+                            health(version),
+                            one -> one
+                                    + (JobVersion.wasOutOfTime(one.allocation())
+                                            ? "; killed at its max_run_duration"
+                                            : "")));
         }
         List<Allocation> again = all.stream()
                 .filter(one -> completed.containsKey(version.instanceOf(one)))

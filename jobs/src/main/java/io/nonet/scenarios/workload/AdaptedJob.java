@@ -19,6 +19,7 @@ import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.JobSecrets;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
@@ -168,10 +169,13 @@ public record AdaptedJob(
                         ? spec
                         : NewerJob.withLeftOutValues(file.withText(whole), unset, parser);
                 notChecked.addAll(checkReferences(new AdaptedJob(file, original, Substitutes.NONE, unset)));
+                List<String> gaps = new ArrayList<>();
                 for (GroupBlock.Volume volume : NewerJob.contendedVolumes(original, file)) {
-                    notChecked.add(volume.origin()
-                            .locate("whether a canary or a second instance finds a place: volume " + volume.name()
-                                    + " admits one writer, which Nonet's static host volumes do not enforce"));
+                    gaps.add(
+                            volume.origin()
+                                    .locate(
+                                            "a canary or a second instance may find no place: volume " + volume.name()
+                                                    + " admits one writer, which Nonet's static host volumes do not enforce. Change its access_mode, or run one copy."));
                     if (!newer.isEmpty()) {
                         newer.add(NewerJob.singleWriter(volume));
                     }
@@ -183,7 +187,9 @@ public record AdaptedJob(
                 return new AdaptedJob(
                         file,
                         fitted,
-                        new Substitutes(false, madeUp, notChecked).and(NewerJob.substitutes(newer, needs)),
+                        new Substitutes(false, madeUp, notChecked)
+                                .and(NewerJob.substitutes(newer, needs))
+                                .and(Substitutes.ofGaps(FindingType.SETTING_LEFT_OUT, gaps)),
                         unset,
                         JobModel.of(fitted, file.name(), file.hcl()),
                         fitted,
@@ -248,8 +254,10 @@ public record AdaptedJob(
         return with(
                 file.needs(),
                 editor.spec(),
-                new Substitutes(
-                        false, madeUp, TemplateSigns.doubt(model).stream().toList()));
+                Substitutes.of(madeUp)
+                        .and(Substitutes.ofGaps(
+                                FindingType.NOT_RENDERED,
+                                TemplateSigns.doubt(model).stream().toList())));
     }
 
     private AdaptedJob withoutCsi() {

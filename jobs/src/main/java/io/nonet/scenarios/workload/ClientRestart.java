@@ -10,7 +10,8 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.ClientAgent;
-import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
@@ -48,7 +49,8 @@ final class ClientRestart {
     static void run(Cluster cluster, JobNeeds.Registry registry) {
         String settingsId = UUID.randomUUID().toString();
         Optional<DockerLogin> login = registry.login().map(DockerLogin::read);
-        login.flatMap(DockerLogin::warning).ifPresent(new Story(cluster.timeline())::warn);
+        login.flatMap(DockerLogin::warning)
+                .ifPresent(text -> Notes.add(cluster.timeline(), FindingType.PROVIDED, text));
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
         Parallel.forEach(clients, client -> configure(cluster, cluster.machine(client), registry, files));

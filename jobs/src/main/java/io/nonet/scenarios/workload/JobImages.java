@@ -18,7 +18,8 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.Variables;
 import io.nonet.jobs.internal.standin.StandIns;
-import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Driver;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -135,8 +136,10 @@ final class JobImages {
     }
 
     private void warnOfPull(TaskBlock task, String reason) {
-        new Story(cluster.timeline())
-                .warn(file.name() + ": each client will pull the image of task " + task.name() + " by itself, because "
+        Notes.add(
+                cluster.timeline(),
+                FindingType.PROVIDED,
+                file.name() + ": each client will pull the image of task " + task.name() + " by itself, because "
                         + reason + ".");
     }
 

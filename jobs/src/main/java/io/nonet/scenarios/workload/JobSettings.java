@@ -9,61 +9,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Stream;
 
-/**
- * Reads the user's job from system properties, which {@code nonet} sets from its options.
- *
- * <table>
- * <caption>Properties, each with the prefix {@code nonet.job}</caption>
- * <tr><td>(only the prefix)</td><td>the job file</td></tr>
- * <tr><td>{@code .var.NAME}, {@code .var-file.NUMBER}</td><td>the job file's variables, and files with variables</td></tr>
- * <tr><td>{@code .key.PATH}, {@code .key-file.NUMBER}</td><td>Consul keys, and files with keys</td></tr>
- * <tr><td>{@code .nomad-variable.PATH/ITEM}, {@code .nomad-variable-file.NUMBER}</td><td>Nomad variables, and files with variables</td></tr>
- * <tr><td>{@code .artifact.NAME}</td><td>a file in place of an artifact</td></tr>
- * <tr><td>{@code .volume.NAME}</td><td>the folder of a host volume; empty for an empty volume</td></tr>
- * <tr><td>{@code .volume-on.NAME}</td><td>{@code each}, {@code one} or {@code shared}</td></tr>
- *   <tr><td>{@code .stand-ins}</td><td>{@code true} for stand-ins in place of the tasks</td></tr>
- *   <tr><td>{@code .registry-mirror}, {@code .registry-login}, {@code .proxy}</td><td>how clients get images</td></tr>
- * <tr><td>{@code .meta.NAME}, {@code .payload}</td><td>meta and payload for a parameterized job</td></tr>
- * <tr><td>{@code .secret.PATH/KEY}, {@code .secret-file.NUMBER}</td><td>secrets in Vault, and files with secrets</td></tr>
- * <tr><td>{@code .vault-policy.NAME}, {@code .vault-setup}</td><td>the file of a policy, and a script that sets Vault up</td></tr>
- * <tr><td>{@code .intention.NUMBER}, {@code .config-entry.NUMBER}</td><td>intentions, and files with configuration entries</td></tr>
- * </table>
- *
- * {@code NUMBER} has two digits.
- */
+/** Gives a job file what the options, or the keys of {@code nonet.yaml}, say about it. For Nonet's own modules only. */
 public final class JobSettings {
-    private static final String JOB = "nonet.job";
-
     private final Settings settings;
 
     private JobSettings(Settings settings) {
         this.settings = settings;
     }
 
-    /**
-     * Reads the job file and its settings from the system properties; empty if they name no job file.
-     *
-     * @throws JobFileException if a file cannot be read
-     */
-    public static Optional<JobFile> read() {
-        return read(System.getProperties());
-    }
-
-    /** Reads the job file and its settings from these properties; empty if they name no job file. */
-    public static Optional<JobFile> read(Properties properties) {
-        return Optional.ofNullable(properties.getProperty(JOB))
-                .map(file -> apply(properties, JobFile.read(Path.of(file))));
-    }
-
-    /** Gives a job file the settings in these properties. */
-    public static JobFile apply(Properties properties, JobFile file) {
-        return apply(InputKeys.fromProperties(properties), file);
-    }
-
-    /** The same for the command line, whose type of settings is not part of the API. */
     public static JobFile apply(Settings settings, JobFile file) {
         return new JobSettings(settings).read(file);
     }

@@ -12,6 +12,7 @@ import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.Notes;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -219,7 +220,7 @@ record JobWaits(RunningJob job, Limit limitBy) {
     }
 
     private JobWait newWait() {
-        return new JobWait(job, limitBy, new Story(job.cluster().timeline())::warn);
+        return new JobWait(job, limitBy, text -> Notes.incident(job.cluster().timeline(), text));
     }
 
     private JobState step(JobWait wait, String what, Duration limit, Function<JobState, Optional<String>> lack) {

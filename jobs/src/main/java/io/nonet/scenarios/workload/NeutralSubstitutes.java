@@ -8,6 +8,7 @@ import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,10 +65,10 @@ final class NeutralSubstitutes {
                 : job.with(
                         needs,
                         editor.spec(),
-                        new Substitutes(
-                                false,
-                                List.of(),
-                                List.of("whether your clients suit it: that depends on a variable without a value")));
+                        Substitutes.ofGaps(
+                                FindingType.SETTING_LEFT_OUT,
+                                List.of(
+                                        "Whether your clients suit the job depends on a variable without a value. Give it one with --var.")));
     }
 
     /** A stand-in that runs in Docker in place of another engine mounts nothing, unless all clients let Docker do that. */

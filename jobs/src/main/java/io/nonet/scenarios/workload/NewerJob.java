@@ -18,6 +18,7 @@ import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.template.TemplateSyntax;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
@@ -160,11 +161,12 @@ final class NewerJob {
         if (!leftOut.isEmpty()) {
             madeUp.add("a file for Nomad " + Versions.DEFAULT.nomad() + ", without " + String.join(", ", leftOut));
         }
-        List<String> notChecked =
-                new ArrayList<>(needs.stream().map(Obstacle::text).toList());
-        words(uses, use -> use.treatment() == Treatment.CAVEAT)
-                .forEach(setting -> notChecked.add("the effect of " + setting + ", which was left out"));
-        return new Substitutes(false, madeUp, notChecked);
+        List<String> gaps = new ArrayList<>(needs.stream().map(Obstacle::text).toList());
+        NeededVersion.accepting(uses.stream().map(Use::versions).toList())
+                .ifPresent(version -> words(uses, use -> use.treatment() == Treatment.CAVEAT)
+                        .forEach(setting -> gaps.add("Nonet leaves out " + setting + ", which needs a newer Nomad. "
+                                + MadeUp.versionChoice(version) + ".")));
+        return Substitutes.of(madeUp).and(Substitutes.ofGaps(FindingType.SETTING_LEFT_OUT, gaps));
     }
 
     /** Each setting once, with its lines. */

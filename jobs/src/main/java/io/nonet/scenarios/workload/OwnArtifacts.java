@@ -9,6 +9,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.Notes;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,10 +113,10 @@ final class OwnArtifacts {
                 .collect(Collectors.partitioningBy(Machine::isUp));
         requireNonNull(byPower.get(false))
                 .forEach(
-                        off -> new Story(cluster.timeline())
-                                .warn(
-                                        off.node().name()
-                                                + " is off and does not get the file, so the task cannot start there. Deploy the job again once it is up."));
+                        off -> Notes.incident(
+                                cluster.timeline(),
+                                off.node().name()
+                                        + " is off and does not get the file, so the task cannot start there. Deploy the job again once it is up."));
         List<Machine> clients = requireNonNull(byPower.get(true));
         for (Machine client : clients) {
             client.write(SERVER);

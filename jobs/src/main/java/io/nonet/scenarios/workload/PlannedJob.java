@@ -17,6 +17,8 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
@@ -100,7 +102,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (spec.type().endsWith("batch")) {
             throw new JobFileException("%s: job %s has type %s and ends by itself; expected type service or system"
                             .formatted(file.name(), spec.id(), spec.type())
-                    + "\n  What to do: test it with nonet scenario run own-job --job FILE, or with --against none");
+                    + "\n  What to do: test it with nonet try FILE");
         }
     }
 
@@ -151,7 +153,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         JavaDriver.provide(cluster, job.model());
         requireDrivers(cluster, file, job.model());
         OwnArtifacts.provide(cluster, job);
-        JobSpec spec = ClientProperties.redirect(fitToVersion(topology, job, story::warn), topology);
+        JobSpec spec = ClientProperties.redirect(
+                fitToVersion(topology, job, text -> Notes.add(cluster.timeline(), FindingType.PROVIDED, text)),
+                topology);
         Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec));
         JobVolumes volumes = JobVolumes.provide(cluster, job, together);
         file.needs().setUp(cluster, spec.namespace());
@@ -251,8 +255,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         } catch (JobFileException e) {
             throw new NeededVersion(file.name(), cluster.topology()).explain(e, "");
         }
-        Story story = new Story(cluster.timeline());
-        eachWarning(plan.warnings()).forEach(warning -> story.warn(file.name() + ": Nomad warns: " + warning));
+        eachWarning(plan.warnings())
+                .forEach(warning ->
+                        Notes.add(cluster.timeline(), FindingType.PROVIDED, file.name() + ": Nomad warns: " + warning));
         if (job.model().isParent()) {
             // Nomad places only the jobs that it launches from this one, so plan it as one of them.
             plan = file.plan(cluster.nomad(), spec.with(json -> json.remove(List.of("Periodic", "ParameterizedJob"))));

@@ -96,12 +96,11 @@ final class TemplateSigns {
                 .map(String::strip)
                 .filter(text -> text.matches("\\$\\{[a-z]\\w*}"))
                 .findFirst()
-                .map(gap ->
-                        "the file as it is meant: " + gap + " looks like a gap of " + TemplateLanguage.TERRAFORM.words()
-                                + ", and stays as it is. Render it first, as docs/reference/templates.md shows")
-                .or(() -> Optional.of("the file as it is meant: {% include %} looks like a part of "
+                .map(gap -> "The text " + gap + " looks like a gap of " + TemplateLanguage.TERRAFORM.words()
+                        + ", and stays as it is. Render the file first, as docs/reference/templates.md shows.")
+                .or(() -> Optional.of("The text {% include %} looks like a part of "
                                 + TemplateLanguage.JINJA.words()
-                                + ". Render it first, as docs/reference/templates.md shows")
+                                + ". Render the file first, as docs/reference/templates.md shows.")
                         .filter(any -> job.templates().stream()
                                 .anyMatch(template ->
                                         template.content().get().text().contains("{% include "))));

@@ -16,6 +16,8 @@ import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.topology.config.MachineFile;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,8 +92,10 @@ final class VaultSetUp {
                             : madeUp.setAll(old));
         }
         if (read.keyValueVersion() == 1 && secret.version() == 2) {
-            new Story(cluster.timeline())
-                    .warn(job.file().name() + ": a template reads " + secret
+            Notes.add(
+                    cluster.timeline(),
+                    FindingType.PROVIDED,
+                    job.file().name() + ": a template reads " + secret
                             + " by .Data.KEY, but that engine has version 2, which needs .Data.data.KEY.");
         }
     }
@@ -174,8 +178,10 @@ final class VaultSetUp {
                 mount(Engines.firstPart(path), likely, likely == 1 ? "" : GUESSED);
             }
             if (engines.find(path).isEmpty()) {
-                new Story(cluster.timeline())
-                        .warn("The secret " + path + " is left out for job "
+                Notes.add(
+                        cluster.timeline(),
+                        FindingType.PROVIDED,
+                        "The secret " + path + " is left out for job "
                                 + job.spec().id() + ": no engine of type key-value has its path.");
             }
         }

@@ -98,6 +98,16 @@ class RunningJobAssertTest {
     }
 
     @Test
+    void workThatRanOutOfTimeIsNotCompleted() {
+        runs(allocation(FIRST, 0, "complete")
+                .replace("\"run\"", "\"run\", \"ClientDescription\": \"allocation exceeded max_run_duration\""));
+        passes();
+
+        assertThatThrownBy(() -> assertThat(job("batch")).hasCompletedAllocations(1))
+                .hasMessageContaining("max_run_duration");
+    }
+
+    @Test
     void anAllocationOnAMachineThatIsOffIsNotHealthyWhateverTheServersSay() throws IOException {
         runs(allocation(FIRST, 0, "running"), allocation(SECOND, 1, "running"));
         passes(FIRST, SECOND);

@@ -3,10 +3,11 @@ package io.nonet.scenarios.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,8 +49,8 @@ class DockerLoginTest {
     @ParameterizedTest
     @ValueSource(strings = {"hunter2", "{\"auths\": hunter2}", "[\"hunter2\"]", "\"hunter2\"", "null"})
     void settingsRefuseAnotherFileWithoutItsContent(String text) throws IOException {
-        Properties settings = new Properties();
-        settings.setProperty("nonet.job.registry-login", write(text).toString());
+        Settings settings =
+                Settings.NONE.with(InputKeys.REGISTRY_LOGIN, write(text).toString());
 
         assertThatThrownBy(() -> JobSettings.apply(settings, new JobFile("web", "")))
                 .isInstanceOf(JobFileException.class)

@@ -1,46 +1,39 @@
 package io.nonet.scenarios.workload;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Setting;
+import io.nonet.jobs.internal.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JobSettingsTest {
-    private final Properties properties = new Properties();
+    private Settings settings = Settings.NONE;
 
     @TempDir
     private Path folder;
 
-    @BeforeEach
-    void setJobFile() throws IOException {
-        properties.setProperty("nonet.job", file("web.nomad", "job \"web\" {}"));
-    }
-
-    @Test
-    void isEmptyWithoutAJobFile() {
-        assertThat(JobSettings.read(new Properties())).isEmpty();
-    }
-
     @Test
     void aSingleKeyOverridesTheSameKeyFromAFile() throws IOException {
-        properties.setProperty("nonet.job.key-file.00", file("keys", "# levels\nshop/level=info\nshop/url=a=b\n"));
-        properties.setProperty("nonet.job.key.shop/level", "debug");
+        give(InputKeys.KEY_FILE, file("keys", "# levels\nshop/level=info\nshop/url=a=b\n"));
+        give(InputKeys.KEY, "shop/level=debug");
 
         assertThat(needs().consulKeys()).isEqualTo(Map.of("shop/level", "debug", "shop/url", "a=b"));
     }
 
     @Test
     void readsTheOutputOfConsulKvExport() throws IOException {
-        properties.setProperty(
-                "nonet.job.key-file.00",
+        give(
+                InputKeys.KEY_FILE,
                 file("keys.json", "[{\"key\": \"shop/level\", \"flags\": 0, \"value\": \"aW5mbw==\"}]"));
 
         assertThat(needs().consulKeys()).isEqualTo(Map.of("shop/level", "info"));
@@ -48,11 +41,11 @@ class JobSettingsTest {
 
     @Test
     void mergesItemsOfOneNomadVariable() throws IOException {
-        properties.setProperty(
-                "nonet.job.nomad-variable-file.00",
+        give(
+                InputKeys.NOMAD_VARIABLE_FILE,
                 file("var.json", "{\"Path\": \"nomad/jobs/web\", \"Items\": {\"user\": \"me\"}}"));
-        properties.setProperty("nonet.job.nomad-variable-file.01", file("vars", "nomad/jobs/web/host=db\n"));
-        properties.setProperty("nonet.job.nomad-variable.nomad/jobs/web/password", "secret");
+        give(InputKeys.NOMAD_VARIABLE_FILE, file("vars", "nomad/jobs/web/host=db\n"));
+        give(InputKeys.NOMAD_VARIABLE, "nomad/jobs/web/password=secret");
 
         assertThat(needs().nomadVariables())
                 .isEqualTo(Map.of("nomad/jobs/web", Map.of("user", "me", "host", "db", "password", "secret")));
@@ -61,7 +54,7 @@ class JobSettingsTest {
 
     @Test
     void showsNoValueInAnErrorMessage() throws IOException {
-        properties.setProperty("nonet.job.key-file.00", file("keys", "a=b\nsecret\n"));
+        give(InputKeys.KEY_FILE, file("keys", "a=b\nsecret\n"));
 
         assertThatThrownBy(this::needs)
                 .isInstanceOf(JobFileException.class)
@@ -70,24 +63,32 @@ class JobSettingsTest {
 
     @Test
     void acceptsAFolderOrNothingForAHostVolume() {
-        properties.setProperty("nonet.job.volume.data", folder.toString());
-        properties.setProperty("nonet.job.volume.scratch", "");
+        give(InputKeys.VOLUME, "data=" + folder);
+        give(InputKeys.VOLUME, "scratch=");
         assertThat(needs().hostVolumes()).isEqualTo(Map.of("data", folder, "scratch", Path.of("")));
 
-        properties.setProperty(
-                "nonet.job.volume.data", folder.resolve("missing").toString());
+        give(InputKeys.VOLUME, "data=" + folder.resolve("missing"));
         assertThatThrownBy(this::needs).hasMessageEndingWith("expected a folder for host volume data, found none");
     }
 
     @Test
     void refusesAPathAsNameOfAHostVolume() {
-        properties.setProperty("nonet.job.volume...", "");
+        give(InputKeys.VOLUME, "..=");
 
         assertThatThrownBy(this::needs).isInstanceOf(JobFileException.class).hasMessageStartingWith("Host volume '..'");
     }
 
     private JobNeeds needs() {
-        return requireNonNull(JobSettings.read(properties).orElseThrow()).needs();
+        return JobSettings.apply(settings, new JobFile("web.nomad", "job \"web\" {}"))
+                .needs();
+    }
+
+    private void give(Key key, String text) {
+        List<Setting.Given> values = new ArrayList<>(settings.byName()
+                .getOrDefault(key.name(), Setting.of(key, List.of()))
+                .values());
+        values.addAll(Setting.of(key, List.of(text)).values());
+        settings = settings.without(List.of(key)).with(List.of(new Setting(key, 0, values)));
     }
 
     private String file(String name, String text) throws IOException {

@@ -59,7 +59,7 @@ class PlannedJobTest {
         assertThatThrownBy(() -> PlannedJob.requireLongRunning(file, batch))
                 .isInstanceOf(JobFileException.class)
                 .hasMessage("my.nomad: job web has type batch and ends by itself; expected type service or system"
-                        + "\n  What to do: test it with nonet scenario run own-job --job FILE, or with --against none");
+                        + "\n  What to do: test it with nonet try FILE");
         assertThatThrownBy(() -> PlannedJob.requireLongRunning(file, everywhere))
                 .hasMessageContaining("sysbatch");
         assertThatCode(() -> PlannedJob.requireLongRunning(file, job)).doesNotThrowAnyException();

@@ -244,7 +244,10 @@ public final class Pipeline implements AutoCloseable {
         for (JobEntry entry : list.jobs()) {
             try {
                 if (list instanceof Repository repository && repository.passesOver(entry)) {
-                    results.notTried(entry, "It has a render command, which a dry run runs only with --render.");
+                    results.refused(
+                            entry,
+                            FindingType.NOT_RENDERED,
+                            "It has a render command, which a dry run runs only with --render.");
                 } else {
                     jobs.add(list.read(entry, git));
                 }

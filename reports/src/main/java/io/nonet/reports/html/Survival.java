@@ -94,7 +94,7 @@ public final class Survival {
                 .toList();
     }
 
-    /** One result for all jobs in a disturbance. It has the worst verdict; a service that was not checked counts only if no other was. */
+    /** One result for all jobs in a disturbance. It has the worst verdict. */
     public static JobTried together(List<JobTried> jobs) {
         if (jobs.size() == 1) {
             return jobs.get(0);
@@ -102,8 +102,8 @@ public final class Survival {
         JobTried worst = Collections.min(
                 jobs,
                 Comparator.comparing((JobTried one) -> one.verdict() != Verdict.FAILED)
-                        .thenComparing(one -> one.cameBackUnchecked() && !FindingType.WORK_NOT_CHECKED.isIn(one))
-                        .thenComparing(Survival::survived));
+                        .thenComparing(Survival::survived)
+                        .thenComparing(JobTried::cameBackUnchecked));
         List<JobTried> alike =
                 jobs.stream().filter(one -> word(one).equals(word(worst))).toList();
         boolean oneReason = alike.size() == jobs.size()

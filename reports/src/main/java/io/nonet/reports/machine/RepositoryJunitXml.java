@@ -16,7 +16,7 @@ import javax.xml.stream.XMLStreamWriter;
 /**
  * Writes the jobs of a repository as JUnit XML: a {@code testsuite} for each job, a {@code testcase} for each of its disturbances.
  *
- * <p>A case that is inconclusive has an {@code error}. One that was not tried, or whose findings are accepted, is {@code skipped}: it has
+ * <p>A case that is inconclusive has an {@code error}. One that had stand-ins, or whose findings are accepted, is {@code skipped}: it has
  * not passed, and must not fail the run.
  */
 public final class RepositoryJunitXml {
@@ -46,7 +46,7 @@ public final class RepositoryJunitXml {
         attribute(xml, "time", Words.plainSeconds(job.took().toNanos()));
         attribute(xml, "tests", Integer.toString(job.steps().size()));
         attribute(xml, "errors", count(job, Status.INCONCLUSIVE));
-        attribute(xml, "skipped", count(job, Status.NOT_TRIED, Status.ACCEPTED));
+        attribute(xml, "skipped", count(job, Status.STAND_INS, Status.ACCEPTED));
         attribute(xml, "failures", count(job, Status.FAILED));
         Stream<String> failing =
                 job.findings().stream().filter(JobFinding::isOpen).map(JobFinding::step);
@@ -91,16 +91,21 @@ public final class RepositoryJunitXml {
             xml.writeEndElement();
         } else if (status != Status.PASSED) {
             xml.writeStartElement("skipped");
-            attribute(xml, "message", job.whyNotTried().orElseGet(() -> findings.stream()
-                    .flatMap(one -> one.acceptedBecause().stream())
-                    .distinct()
-                    .collect(Collectors.joining(" ", "Accepted: ", ""))));
+            attribute(
+                    xml,
+                    "message",
+                    status == Status.STAND_INS
+                            ? "Stand-ins ran in place of its tasks."
+                            : findings.stream()
+                                    .flatMap(one -> one.acceptedBecause().stream())
+                                    .distinct()
+                                    .collect(Collectors.joining(" ", "Accepted: ", "")));
             xml.writeEndElement();
         }
         xml.writeStartElement("system-out");
         xml.writeCharacters(text(findings.stream().filter(one -> !one.isOpen()).toList()));
         for (String gap : job.notChecked()) {
-            xml.writeCharacters(JunitXml.visible("Not checked: " + gap + "\n"));
+            xml.writeCharacters(JunitXml.visible("Out of scope: " + gap + "\n"));
         }
         xml.writeEndElement();
         xml.writeEndElement();

@@ -23,7 +23,8 @@ public final class RepositoryMarkdown {
     private RepositoryMarkdown() {}
 
     public static String write(RepositoryReport report) {
-        StringBuilder out = new StringBuilder("## " + icon(report.status()) + " Nonet: " + report.sentence() + "\n\n");
+        StringBuilder out = new StringBuilder("## "
+                + report.status().map(RepositoryMarkdown::icon).orElse("➖") + " Nonet: " + report.sentence() + "\n\n");
         report.notes().forEach(note -> out.append(text(Words.shortened(note, LONGEST_FINDING)) + "\n\n"));
         if (!report.jobs().isEmpty()) {
             out.append("| | job | result | findings |\n|---|---|---|---|\n");
@@ -50,7 +51,7 @@ public final class RepositoryMarkdown {
                 .distinct()
                 .toList();
         out.append(list("Accepted", accepted, Math.min(LONGEST_ACCEPTED, LONGEST_SUMMARY - out.length())));
-        return out + list("Not checked", report.notChecked(), LONGEST_SUMMARY - out.length());
+        return out + list("Out of scope", report.notChecked(), LONGEST_SUMMARY - out.length());
     }
 
     /** @param room in characters */
@@ -95,7 +96,7 @@ public final class RepositoryMarkdown {
         return switch (status) {
             case FAILED -> "❌";
             case INCONCLUSIVE -> "⚠️";
-            case NOT_TRIED -> "➖";
+            case STAND_INS -> "➖";
             case ACCEPTED -> "☑️";
             case PASSED -> "✅";
         };

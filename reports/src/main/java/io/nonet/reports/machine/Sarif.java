@@ -48,7 +48,7 @@ public final class Sarif {
                 .addObject()
                 .put("executionSuccessful", true)
                 .putArray("toolExecutionNotifications");
-        Stream.concat(report.notes().stream(), report.notChecked().stream().map("Not checked: "::concat))
+        Stream.concat(report.notes().stream(), report.notChecked().stream().map("Out of scope: "::concat))
                 .forEach(note -> notes.addObject()
                         .put("level", "note")
                         .putObject("message")

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
  * @param steps the disturbances that have a result, or else {@link #START} or {@link #DRY_RUN}
  * @param findings those of the worst problem first
  * @param diagnosis that of its trial, without the failures that are accepted
- * @param whyNotTried empty if it was tried
  * @param notChecked what its result does not cover
  * @param run the id of the run that has its page; empty if none has
  */
@@ -30,12 +29,15 @@ public record JobReport(
         List<String> steps,
         List<JobFinding> findings,
         Diagnosis diagnosis,
-        Optional<String> whyNotTried,
+        boolean hasStandIns,
         List<String> notChecked,
         Optional<String> run,
         Duration took) {
     public static final String START = "start";
     public static final String DRY_RUN = "dry-run";
+
+    /** The step of the gaps that hold however the disturbances have ended. */
+    public static final String GAPS = "gaps";
 
     public JobReport {
         files = List.copyOf(files);
@@ -44,39 +46,23 @@ public record JobReport(
         notChecked = List.copyOf(notChecked);
     }
 
-    /** @deprecated use the constructor with all components; this one has {@link Diagnosis#NONE} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public JobReport(
-            String name,
-            List<String> files,
-            String result,
-            List<String> steps,
-            List<JobFinding> findings,
-            Optional<String> whyNotTried,
-            List<String> notChecked,
-            Optional<String> run,
-            Duration took) {
-        this(name, files, result, steps, findings, Diagnosis.NONE, whyNotTried, notChecked, run, took);
-    }
-
     /** The worst first. */
     public enum Status {
         FAILED,
         INCONCLUSIVE,
-        NOT_TRIED,
         /** It has findings, and all are accepted. */
         ACCEPTED,
+        /** Nothing is wrong with its file, and its own programs have not run. */
+        STAND_INS,
         PASSED;
 
-        /** Such as {@code not tried}. */
         public String word() {
-            return Words.of(this).replaceAll("[-_]", " ");
+            return this == STAND_INS ? "stand-ins only" : Words.of(this);
         }
     }
 
     public static boolean isDisturbance(String step) {
-        return !step.equals(START) && !step.equals(DRY_RUN);
+        return !List.of(START, DRY_RUN, GAPS).contains(step);
     }
 
     /** The first finding of each problem, and those that have none. */
@@ -97,7 +83,7 @@ public record JobReport(
                         : Stream.concat(Stream.of(more.step()), steps.stream()).toList(),
                 Stream.concat(findings.stream(), Stream.of(more)).toList(),
                 diagnosis,
-                whyNotTried,
+                hasStandIns,
                 notChecked,
                 run,
                 took);
@@ -118,10 +104,10 @@ public record JobReport(
                     ? Status.FAILED
                     : Status.INCONCLUSIVE;
         }
-        if (whyNotTried.isPresent()) {
-            return Status.NOT_TRIED;
+        if (some.stream().anyMatch(one -> one.acceptedBecause().isPresent())) {
+            return Status.ACCEPTED;
         }
-        return some.stream().anyMatch(one -> one.acceptedBecause().isPresent()) ? Status.ACCEPTED : Status.PASSED;
+        return hasStandIns ? Status.STAND_INS : Status.PASSED;
     }
 
     public List<JobFinding> findings(String step) {

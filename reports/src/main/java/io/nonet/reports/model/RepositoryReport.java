@@ -1,14 +1,18 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.reports.model.JobReport.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What became of the jobs of a repository.
@@ -24,17 +28,31 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
         notes = List.copyOf(notes);
     }
 
-    /** That of the worst job. */
-    public Status status() {
-        return jobs.isEmpty() ? Status.NOT_TRIED : jobs.get(0).status();
+    /** That of the worst job; empty if no job was to be tried. */
+    public Optional<Status> status() {
+        return jobs.stream().findFirst().map(JobReport::status);
+    }
+
+    /** That of the findings which are not accepted. */
+    public Verdict verdict() {
+        List<Finding> open = jobs.stream()
+                .flatMap(job -> job.findings().stream())
+                .filter(JobFinding::isOpen)
+                .map(one -> FindingType.of(one.id()).orElseThrow().finding(one.text()))
+                .toList();
+        if (status().equals(Optional.of(Status.FAILED))) {
+            return Verdict.FAILED;
+        }
+        return open.stream().anyMatch(FindingType.UNSUPPORTED::matches)
+                ? Verdict.UNSUPPORTED
+                : Notes.verdict(Verdict.PASSED, open);
     }
 
     /** Each thing that the result does not cover, after its jobs or their number. Those of most jobs come first. */
     public List<String> notChecked() {
         Map<String, List<String>> names = new LinkedHashMap<>();
-        jobs.forEach(job -> Stream.concat(job.whyNotTried().stream(), job.notChecked().stream())
-                .forEach(gap ->
-                        names.computeIfAbsent(gap, any -> new ArrayList<>()).add(job.name())));
+        jobs.forEach(job -> job.notChecked().forEach(gap -> names.computeIfAbsent(gap, any -> new ArrayList<>())
+                .add(job.name())));
         return names.entrySet().stream()
                 .sorted(Comparator.comparingInt(gap -> -gap.getValue().size()))
                 .map(gap -> (gap.getValue().size() > MOST_NAMES
@@ -53,10 +71,18 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
                 jobs.stream().collect(Collectors.groupingBy(JobReport::status, TreeMap::new, Collectors.counting()));
         return counts.entrySet().stream()
                 .map(count -> count.getValue()
-                        + (count.getKey() != status() ? " " : count.getValue() == 1 ? " job " : " jobs ")
-                        + (count.getKey() == Status.ACCEPTED
-                                ? "with accepted findings"
-                                : count.getKey().word()))
+                        + (count.getKey() != jobs.get(0).status() ? " " : count.getValue() == 1 ? " job " : " jobs ")
+                        + words(count.getKey()))
                 .collect(Collectors.joining(", "));
+    }
+
+    private String words(Status status) {
+        boolean isDryRun = jobs.stream().allMatch(job -> job.steps().contains(JobReport.DRY_RUN));
+        return switch (status) {
+            case ACCEPTED -> "with accepted findings";
+            case STAND_INS -> "with stand-ins only";
+            case PASSED -> isDryRun ? "can run" : status.word();
+            case FAILED, INCONCLUSIVE -> status.word();
+        };
     }
 }

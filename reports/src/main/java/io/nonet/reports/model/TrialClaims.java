@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** What a whole trial shows of the claims of its jobs. */
 public final class TrialClaims {
     private static final List<String> WORST_FIRST = List.of(Claim.FAILED, Claim.NOT_SHOWN, Claim.SHOWN);
-    private static final List<String> IDS = List.of(Claim.ANSWERS, Claim.KEEPS_DATA, Claim.DOES_WORK);
+    private static final List<String> IDS = List.of(Claim.ANSWERS, Claim.CONNECTS, Claim.KEEPS_DATA, Claim.DOES_WORK);
 
     private TrialClaims() {}
 
@@ -41,12 +41,15 @@ public final class TrialClaims {
         return Optional.empty();
     }
 
-    /** Such as {@code Durability: not verified.} */
+    /** Such as {@code Availability: not verified.} */
     public static String sentence(Claim claim) {
         String subject =
                 switch (claim.id()) {
                     case Claim.ANSWERS -> "Availability";
-                    case Claim.KEEPS_DATA -> "Durability";
+                    case Claim.CONNECTS -> "TCP connections";
+                    // The host's kernel keeps what a node has not synced, so no trial shows what a power cut would
+                    // leave.
+                    case Claim.KEEPS_DATA -> "Data after a restart";
                     default -> "Work";
                 };
         return subject + ": " + claim.state().replace('-', ' ').replace(Claim.SHOWN, "verified") + ".";

@@ -43,19 +43,17 @@ public final class TrialSummary {
         if (passed == 0) {
             return "nothing shows whether " + jobs(tried) + " can survive " + all;
         }
+        String survivors = tried.stream().anyMatch(FindingType.STAND_INS::isIn)
+                ? "the stand-ins of " + jobs(tried) + " survived "
+                : jobs(tried) + " passed ";
         if (passed == 2 && rounds.size() == 2) {
-            return jobs(tried) + " passed both disturbances";
+            return survivors + "both disturbances";
         }
-        return jobs(tried) + " passed " + (rounds.size() == 1 ? "" : passed == rounds.size() ? "all " : passed + " of ")
-                + all;
+        return survivors + (rounds.size() == 1 ? "" : passed == rounds.size() ? "all " : passed + " of ") + all;
     }
 
-    /** Whether a job survived a disturbance, and all others at least came back without losing work that nobody checked. */
     static boolean isSurvived(List<JobTried> jobs) {
-        return jobs.stream().anyMatch(job -> job.verdict() == Verdict.PASSED)
-                && jobs.stream()
-                        .allMatch(job -> job.verdict() == Verdict.PASSED
-                                || (job.cameBackUnchecked() && !FindingType.WORK_NOT_CHECKED.isIn(job)));
+        return jobs.stream().allMatch(job -> job.verdict() == Verdict.PASSED);
     }
 
     /** Whether a text has the reason of a result that is no yes. */

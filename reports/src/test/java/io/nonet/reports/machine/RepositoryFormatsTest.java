@@ -99,7 +99,7 @@ class RepositoryFormatsTest {
                 List.of("killed-task", "lost-client"),
                 findings,
                 Diagnosis.NONE,
-                Optional.empty(),
+                false,
                 List.of(HOSTILE),
                 Optional.empty(),
                 Duration.ofSeconds(3));

@@ -132,7 +132,7 @@ class NarrativeTest {
                 .at(5, tried("one-vacuous", "db", Verdict.VACUOUS))
                 .at(6, new RunFinished(Verdict.FAILED, "lost")));
         assertThat(told.outcome()).isEqualTo("A job did not survive: both-failed, one-failed.");
-        assertThat(told.story()).containsExactly("The jobs survived 1 of 5 disturbances.");
+        assertThat(told.story()).containsExactly("The jobs survived 0 of 5 disturbances.");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
@@ -147,8 +148,10 @@ final class Drill implements ClusterStory, AutoCloseable {
                         .pollInterval(Duration.ofMillis(250))
                         .untilAsserted(assertion))
                 .isInstanceOf(ConditionTimeoutException.class));
-        story.warn("The mistake was made on purpose. It shows in the log of " + service.label() + " on " + node.name()
-                + ": " + line.strip());
+        Notes.incident(
+                cluster.timeline(),
+                "The mistake was made on purpose. It shows in the log of " + service.label() + " on " + node.name()
+                        + ": " + line.strip());
     }
 
     /** Waits until the cluster is ready and the load runs again. Then stops that, and measures what was lost and for how long nobody could write. */
@@ -160,7 +163,8 @@ final class Drill implements ClusterStory, AutoCloseable {
         step("stop the clients", this::close);
         boolean isUnaided = !Help.wasGivenSince(cluster.timeline(), start);
         if (!isUnaided) {
-            story.warn("The outage is not measured, since Nonet's help may have shortened it.");
+            Notes.notCovered(
+                    cluster.timeline(), "The outage is not measured, since Nonet's help may have shortened it.");
         }
         writes.forEach((agent, own) -> {
             Map<String, String> lost = new HashMap<>(own.acknowledged());

@@ -1,24 +1,20 @@
 package io.nonet.scenarios.nomad;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.Deployment;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
-import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.scenarios.SmallTopology;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.Trial;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.JobFile;
 import java.util.List;
-import java.util.Properties;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A job is disturbed only after its deployment has ended, unless that waits for an operator. */
 class SurvivalIT {
@@ -52,40 +48,29 @@ class SurvivalIT {
             }
             """;
 
-    @TempDir
-    private Path folder;
-
     @Test
-    void waitsForTheEndOfTheDeployment(Cluster cluster, Story story, Random random) throws IOException {
-        tryJob("min_healthy_time = \"15s\"", new SurvivalScenario(cluster, story, random));
+    void waitsForTheEndOfTheDeployment(Cluster cluster) {
+        tryJob("min_healthy_time = \"15s\"", cluster);
 
         assertThat(deployments(cluster)).containsExactly("successful");
         assertThat(deploymentWarnings(cluster)).isEmpty();
     }
 
     @Test
-    void warnsOfADeploymentThatWaitsForAnOperator(Cluster cluster, Story story, Random random) throws IOException {
-        tryJob("health_check = \"manual\"\nmin_healthy_time = \"1s\"", new SurvivalScenario(cluster, story, random));
+    void warnsOfADeploymentThatWaitsForAnOperator(Cluster cluster) {
+        tryJob("health_check = \"manual\"\nmin_healthy_time = \"1s\"", cluster);
 
         assertThat(deployments(cluster)).containsExactly("running");
         assertThat(deploymentWarnings(cluster)).hasSize(1);
     }
 
-    private void tryJob(String update, SurvivalScenario scenario) throws IOException {
-        Path file = Files.writeString(folder.resolve("shop.nomad"), JOB.formatted(update));
-        Properties before = (Properties) System.getProperties().clone();
-        System.setProperty("nonet.job", file.toString());
-        System.setProperty("nonet.job.against", "killed-task");
-        try {
-            // Its service has no port, so nothing can be asked.
-            assertThatThrownBy(scenario::survivesEachDisturbance).isInstanceOf(AssertionError.class);
-            assertThat(scenario.cluster().timeline().snapshot().values(JobTried.class))
-                    .flatMap(JobTried::findings)
-                    .extracting(JobTried.Finding::id)
-                    .contains(JobTried.Finding.NOT_CHECKED);
-        } finally {
-            System.setProperties(before);
-        }
+    private static void tryJob(String update, Cluster cluster) {
+        TrialResult result = Trial.of(new JobFile("shop.nomad", JOB.formatted(update)))
+                .against(Disturbance.KILLED_TASK)
+                .run(cluster);
+
+        // Its service has no port, so nothing can be asked.
+        assertThat(result.findings(JobTried.Finding.NOT_CHECKED)).isNotEmpty();
     }
 
     private static List<String> deployments(Cluster cluster) {

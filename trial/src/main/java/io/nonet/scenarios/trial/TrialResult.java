@@ -7,6 +7,7 @@ import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.ProblemWords;
 import io.nonet.scenarios.workload.Substitutes;
 import java.util.List;
@@ -15,13 +16,13 @@ import java.util.stream.Collectors;
 /**
  * The result of a {@link Trial}.
  *
- * @param verdict {@link Verdict#FAILED} only if a job is to blame; {@link Verdict#PASSED} only if all survived, and something was asked or
- *     checked
+ * @param verdict {@link Verdict#FAILED} only if a job is to blame; {@link Verdict#PASSED} only if all survived, and no gap
+ *     is left
  * @param reason of the verdict, in words
  * @param disturbances one result for each disturbance and job, in the order of {@link Disturbance}
  * @param warnings without repeats
  * @param substitutes what ran in place of things that the jobs name
- * @param otherFindings those that belong to no disturbance, such as that a job did not start
+ * @param otherFindings those that belong to no disturbance, such as that a job did not start, and the gaps
  * @param diagnosis the problems of the jobs, the worst first
  */
 public record TrialResult(
@@ -33,7 +34,7 @@ public record TrialResult(
         List<Finding> otherFindings,
         Diagnosis diagnosis) {
     public TrialResult {
-        requireNonNull(verdict, "verdict");
+        verdict = Notes.verdict(requireNonNull(verdict, "verdict"), otherFindings);
         requireNonNull(reason, "reason");
         disturbances = List.copyOf(disturbances);
         warnings = List.copyOf(warnings);

@@ -144,9 +144,17 @@ final class MeantBlocks {
     }
 
     private static Optional<List<Statement>> repeated(Statement parent, Statement wanted) {
-        return parent.named(wanted.name).stream().anyMatch(one -> hasAll(one, wanted))
-                ? Optional.of(List.of())
-                : Optional.empty();
+        if (parent.named(wanted.name).stream().anyMatch(one -> hasAll(one, wanted))) {
+            return Optional.of(List.of());
+        }
+        // The mount of the same volume moves.
+        String key = wanted.name.equals("volume_mount") ? "volume" : "source";
+        List<Statement> same = parent.named(wanted.name).stream()
+                .filter(one ->
+                        !wanted.unquoted(key).isEmpty() && one.unquoted(key).equals(wanted.unquoted(key)))
+                .toList();
+        same.forEach(MeantBlocks::requireWrittenOut);
+        return Optional.of(same).filter(some -> some.size() == 1);
     }
 
     private static Optional<List<Statement>> single(Statement parent, Statement wanted) {

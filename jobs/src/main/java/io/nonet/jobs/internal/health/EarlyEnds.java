@@ -9,6 +9,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.internal.Notes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -74,9 +75,9 @@ public final class EarlyEnds {
             }
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
-            cluster.timeline()
-                    .record(Observation.Step.warning("Cannot check that the tasks of job "
-                            + version.spec().id() + " have stayed up: " + e.getMessage()));
+            Notes.incident(
+                    cluster.timeline(),
+                    "Cannot check that the tasks of job " + version.spec().id() + " have stayed up: " + e.getMessage());
         }
     }
 

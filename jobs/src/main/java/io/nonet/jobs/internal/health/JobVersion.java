@@ -172,7 +172,15 @@ public final class JobVersion {
                         || allocation.taskStates().entrySet().stream()
                                 .anyMatch(task ->
                                         isMain(allocation, task.getKey()) && !hasEndedByItself(task.getValue())));
-        return has(allocation) && allocation.clientStatus().equals("complete") && !wasCutShort;
+        return has(allocation)
+                && allocation.clientStatus().equals("complete")
+                && !wasCutShort
+                && !wasOutOfTime(allocation);
+    }
+
+    /** From Nomad 2.0.3 on, a client kills it at its group's {@code max_run_duration}, and calls it {@code complete}. */
+    public static boolean wasOutOfTime(Allocation allocation) {
+        return allocation.clientDescription().contains("max_run_duration");
     }
 
     private boolean isMain(Allocation allocation, String task) {

@@ -16,6 +16,8 @@ import io.nonet.docker.internal.RegistryLogins;
 import io.nonet.docker.internal.StoreVolume;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Driver;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -204,8 +206,8 @@ public final class ClusterImages {
                 if (Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                new Story(cluster.timeline())
-                        .warn("Each client gets a copy of " + name + ", which is slower: " + error);
+                Notes.incident(
+                        cluster.timeline(), "Each client gets a copy of " + name + ", which is slower: " + error);
                 return false;
             }
         });
@@ -344,9 +346,11 @@ public final class ClusterImages {
                     false);
         }
         if (!image.architecture().isEmpty() && !image.architecture().equals(architecture)) {
-            new Story(cluster.timeline())
-                    .warn("The image " + name + " is for " + image.architecture() + ", and the clients have "
-                            + architecture + ". If it is emulated, its tasks are slower than in production.");
+            Notes.add(
+                    cluster.timeline(),
+                    FindingType.PROVIDED,
+                    "The image " + name + " is for " + image.architecture() + ", and the clients have " + architecture
+                            + ". If it is emulated, its tasks are slower than in production.");
         }
     }
 }

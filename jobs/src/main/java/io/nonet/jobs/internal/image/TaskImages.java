@@ -72,6 +72,26 @@ public final class TaskImages {
         return true;
     }
 
+    /** The images of a job that the user's engine neither has nor can pull. It pulls nothing. */
+    public static List<String> unavailable(JobModel job) {
+        return names(List.of(job)).stream()
+                .filter(text ->
+                        ImageName.parse(text).filter(name -> !isAvailable(name)).isPresent())
+                .toList();
+    }
+
+    private static boolean isAvailable(ImageName name) {
+        try (HostImages host = HostImages.open(TO_INSPECT)) {
+            return host.find(name).isPresent()
+                    || host.canPull(
+                            name,
+                            new RegistryLogins(name).addUsers(System.getenv()).found());
+        } catch (EnvironmentUnusableException e) {
+            // The engine is silent while a registry is.
+            return false;
+        }
+    }
+
     /**
      * Begins to unpack those images of these jobs that the user's engine has, and returns at once. {@link ClusterImages} waits for that,
      * and says what is wrong if it fails.

@@ -86,7 +86,7 @@ public final class LaterChanges {
         return this;
     }
 
-    /** For "Not checked". */
+    /** For "Out of scope". */
     public List<String> caveats(Predicate<VersionFact> mayHold) {
         return words(mayHold, " on Nomad ").stream().map(Obstacle::text).toList();
     }

@@ -162,11 +162,6 @@ public record GroupBlock(
         return tasks.stream().anyMatch(TaskBlock::usesVault);
     }
 
-    /** Whether it or its job has a block {@code spread}. */
-    public boolean isSpread() {
-        return !placement.spreads().isEmpty();
-    }
-
     /** Those of its networks, without those of its tasks. */
     public List<PortBlock> ports() {
         return networks.stream().flatMap(network -> network.ports().stream()).toList();

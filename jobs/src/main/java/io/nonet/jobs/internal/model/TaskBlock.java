@@ -36,6 +36,7 @@ public record TaskBlock(
         Duration shutdownDelay,
         Duration killTimeout,
         List<Mount> mounts,
+        List<VolumeMount> volumeMounts,
         List<ServiceBlock> services,
         List<TemplateBlock> templates,
         List<Lookup> lookups,
@@ -58,6 +59,7 @@ public record TaskBlock(
 
     public TaskBlock {
         mounts = List.copyOf(mounts);
+        volumeMounts = List.copyOf(volumeMounts);
         services = List.copyOf(services);
         templates = List.copyOf(templates);
         lookups = List.copyOf(lookups);
@@ -76,7 +78,15 @@ public record TaskBlock(
      * @param block its block {@code mount}; empty if it is in the list {@code volumes}
      * @param isBind whether that block has the type {@code bind}
      */
-    public record Mount(String source, boolean isReadOnly, Optional<Origin> block, boolean isBind) {}
+    public record Mount(
+            String source, String destination, boolean isReadOnly, Optional<Origin> block, boolean isBind) {}
+
+    /**
+     * A block {@code volume_mount}.
+     *
+     * @param volume its name in the group
+     */
+    public record VolumeMount(Origin origin, String volume, String destination, boolean isReadOnly) {}
 
     /**
      * What it downloads before it starts.

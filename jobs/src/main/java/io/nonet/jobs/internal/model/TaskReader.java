@@ -4,7 +4,6 @@ import io.nonet.jobs.internal.template.GoTemplate;
 import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.values.Hidden;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +45,13 @@ final class TaskReader {
                 task.timeOrZero("ShutdownDelay"),
                 task.timeOrZero("KillTimeout"),
                 mounts(task.block("Config")),
+                task.blocks("VolumeMounts").stream()
+                        .map(mount -> new TaskBlock.VolumeMount(
+                                mount.origin(),
+                                mount.text("Volume"),
+                                mount.text("Destination"),
+                                mount.isTrue("ReadOnly")))
+                        .toList(),
                 services.of(task, Optional.of(task.text("Name"))),
                 templates,
                 Stream.concat(
@@ -137,12 +143,11 @@ final class TaskReader {
     }
 
     private static List<String> mountPoints(Block task) {
-        List<String> paths = new ArrayList<>();
-        task.texts("Config/volumes").forEach(volume -> paths.add(volume.replaceFirst("(?s)^[^:]*:([^:]*).*", "$1")));
-        task.blocks("Config/mount").forEach(mount -> paths.add(mount.text("target")));
-        task.blocks("Config/mounts").forEach(mount -> paths.add(mount.text("target")));
-        task.blocks("VolumeMounts").forEach(mount -> paths.add(mount.text("Destination")));
-        return paths.stream().map(Mounts::normalize).toList();
+        return Stream.concat(
+                        mounts(task.block("Config")).stream().map(TaskBlock.Mount::destination),
+                        task.blocks("VolumeMounts").stream().map(mount -> mount.text("Destination")))
+                .map(Mounts::normalize)
+                .toList();
     }
 
     static ResourcesBlock resources(Block resources) {
@@ -174,6 +179,7 @@ final class TaskReader {
                         settings.texts("volumes").stream()
                                 .map(volume -> new TaskBlock.Mount(
                                         volume.replaceFirst("(?s):.*", ""),
+                                        volume.replaceFirst("(?s)^[^:]*:([^:]*).*", "$1"),
                                         volume.endsWith(":ro"),
                                         Optional.empty(),
                                         false)),
@@ -181,6 +187,7 @@ final class TaskReader {
                                 .flatMap(field -> settings.blocks(field).stream())
                                 .map(mount -> new TaskBlock.Mount(
                                         mount.text("source"),
+                                        mount.text("target"),
                                         mount.isTrue("readonly"),
                                         Optional.of(mount.origin()),
                                         mount.text("type").equals("bind"))))

@@ -1,10 +1,6 @@
 package io.nonet.jobs.internal.settings;
 
-import io.nonet.jobs.internal.settings.Key.Shape;
-import io.nonet.jobs.internal.settings.Setting.Given;
-import io.nonet.jobs.internal.settings.Setting.Source;
 import java.util.List;
-import java.util.Properties;
 
 /** The keys for what a job needs besides its file. {@code JobSettings} gives a file their values. */
 public final class InputKeys {
@@ -118,45 +114,5 @@ public final class InputKeys {
             INTENTION,
             CONFIG_ENTRY);
 
-    private static final String PREFIX = "nonet.job.";
-
     private InputKeys() {}
-
-    /** Their values as the system properties from which a scenario reads them. */
-    public static Properties toProperties(Settings settings) {
-        Properties properties = new Properties();
-        for (Setting setting : settings.all()) {
-            Key key = setting.key();
-            for (int i = 0; ALL.contains(key) && i < setting.values().size(); i++) {
-                Given given = setting.values().get(i);
-                String part =
-                        switch (key.shape()) {
-                            case NAMED -> "." + given.name();
-                            case REPEATED -> ".%02d".formatted(i);
-                            default -> "";
-                        };
-                properties.setProperty(PREFIX + key.name() + part, setting.absolute(given.text()));
-            }
-        }
-        return properties;
-    }
-
-    public static Settings fromProperties(Properties properties) {
-        return Settings.NONE.with(ALL.stream()
-                .map(key -> new Setting(key, 0, values(key, properties)))
-                .toList());
-    }
-
-    private static List<Given> values(Key key, Properties properties) {
-        boolean hasParts = key.shape() == Shape.NAMED || key.shape() == Shape.REPEATED;
-        String start = PREFIX + key.name() + (hasParts ? "." : "");
-        return properties.stringPropertyNames().stream()
-                .filter(name -> hasParts ? name.startsWith(start) : name.equals(start))
-                .sorted()
-                .map(name -> new Given(
-                        key.shape() == Shape.NAMED ? name.substring(start.length()) : "",
-                        Source.TEXT,
-                        properties.getProperty(name)))
-                .toList();
-    }
 }

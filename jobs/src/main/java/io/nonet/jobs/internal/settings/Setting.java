@@ -88,7 +88,7 @@ public record Setting(Key key, int line, List<Given> values) {
     }
 
     /** A value as another folder or process needs it. */
-    String absolute(String text) {
+    private String absolute(String text) {
         return key.isPath() && !text.isEmpty() ? path(text).toAbsolutePath().toString() : text;
     }
 

@@ -52,6 +52,16 @@ class AdviceEditorTest {
     }
 
     @Test
+    void movesTheMountOfTheSameVolume() {
+        String mount = "volume_mount {\n  volume      = \"%s\"\n  destination = \"%s\"\n}\n";
+        String logs = mount.formatted("logs", "/logs");
+
+        assertThat(merge(logs + mount.formatted("state", "/srv"), mount.formatted("state", "/data")))
+                .isEqualTo(logs + mount.formatted("state", "/data"));
+        assertThat(merge(logs, mount.formatted("state", "/data"))).contains(logs, mount.formatted("state", "/data"));
+    }
+
+    @Test
     void keepsAlignedCommentsAligned() {
         assertThat(merge(
                         "restart {\n  delay    = \"15s\" # a\n  attempts = 2     # b\n}\n",

@@ -56,6 +56,20 @@ record Draft(
                 Obstacle.of(finding.text()).about(blocks));
     }
 
+    /** For a gap of the whole trial. */
+    static Draft ofGap(Finding gap) {
+        return new Draft(
+                typeOf(gap),
+                Kind.DOUBT,
+                JobReport.GAPS,
+                gap.text(),
+                Accepted.subjectOf(gap),
+                gap.location().map(Location::file).orElse(""),
+                gap.location().stream().map(Location::line).toList(),
+                List.of(gap),
+                List.of());
+    }
+
     /** @param subject such as {@code service web}; may be empty */
     static Draft ofRound(FindingType type, JobTried tried, String text, String subject, List<Finding> parts) {
         List<Integer> blocks = Stream.concat(
@@ -97,6 +111,9 @@ record Draft(
 
     /** Whether it stands for what was found in a step. The failure of a start stands for all of its problems. */
     boolean standsFor(String otherStep, Finding found) {
+        if (step.equals(JobReport.GAPS)) {
+            return type.matches(found) && parts.get(0).subject().equals(found.subject());
+        }
         return step.equals(otherStep)
                 && (isOfDisturbance() ? parts.contains(found) : kind == Kind.FAILURE || type.matches(found));
     }

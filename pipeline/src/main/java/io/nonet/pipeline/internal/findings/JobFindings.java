@@ -4,6 +4,7 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.junit.Story;
 import io.nonet.observe.Diagnosis;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.repository.Accepted;
@@ -45,21 +46,21 @@ record JobFindings(
         for (String text : regressions) {
             all = all.with(first(FindingType.REGRESSION, text));
         }
-        Optional<String> why = report.whyNotTried().or(() -> report.findings(firstStep).stream()
+        List<JobFinding> first = report.findings(firstStep).stream()
                 .filter(one -> one.kind() != Kind.WARNING)
-                .findFirst()
-                .map(one -> "It ended at the accepted finding " + one.id() + ", which hides whatever else is wrong: "
-                        + one.excerpt()));
-        if (why.isEmpty() || all.findings().stream().anyMatch(JobFinding::isOpen) || !mustCheck.getAsBoolean()) {
+                .toList();
+        if (first.isEmpty() || all.findings().stream().anyMatch(JobFinding::isOpen) || !mustCheck.getAsBoolean()) {
             return all;
         }
         return all.with(first(
                 FindingType.CHANGE_NOT_CHECKED,
-                "The job has changed, and was not checked. " + why.get() + "\nWhat to do: " + remedy(report, runs)));
+                "The job has changed, and was not checked. It ended at the accepted finding "
+                        + first.get(0).id() + ", which hides whatever else is wrong: "
+                        + first.get(0).excerpt() + "\nWhat to do: " + remedy(first.get(0), runs)));
     }
 
-    private static String remedy(JobReport unchecked, List<DryRun> runs) {
-        if (unchecked.whyNotTried().isPresent()) {
+    private static String remedy(JobFinding accepted, List<DryRun> runs) {
+        if (accepted.id().equals(FindingType.NOT_RENDERED.id())) {
             return "Add --render, or exclude the file, with a reason.";
         }
         return runs.stream()
@@ -70,20 +71,6 @@ record JobFindings(
                 .orElse("Fix what was accepted, or exclude the file, with a reason.");
     }
 
-    JobReport notTried(String why) {
-        return new JobReport(
-                name,
-                places.files(),
-                "not rendered",
-                List.of(firstStep),
-                List.of(),
-                Diagnosis.NONE,
-                Optional.of(why),
-                List.of(),
-                Optional.empty(),
-                Duration.ZERO);
-    }
-
     /** That of a job which Nomad has not seen. If its settings or files cannot be read, the finding is at its entry. */
     JobReport refused(Refusal refusal) {
         if (refusal.type != FindingType.CANNOT_RUN) {
@@ -91,7 +78,7 @@ record JobFindings(
         }
         JobFinding finding = Draft.ofObstacle(refusal.type, firstStep, "", Obstacle.of(Story.reason(refusal)))
                 .finish(places.onlyEntry(), accepted, Optional.empty());
-        return withoutRun("cannot run", List.of(finding), List.of());
+        return withoutRun("cannot run", List.of(finding), false, List.of());
     }
 
     JobReport refused(FindingType type, String reason) {
@@ -99,10 +86,10 @@ record JobFindings(
                 switch (type) {
                     case UNSUPPORTED -> "unsupported";
                     case CHANGE_NOT_CHECKED -> "not checked";
-                    case RENDER_FAILED -> "not rendered";
+                    case RENDER_FAILED, NOT_RENDERED -> "not rendered";
                     default -> "cannot run";
                 };
-        return withoutRun(result, List.of(first(type, reason)), List.of());
+        return withoutRun(result, List.of(first(type, reason)), false, List.of());
     }
 
     JobReport of(List<DryRun> runs) {
@@ -116,22 +103,27 @@ record JobFindings(
                 ? withoutRun(
                         "can run" + (hasStandIns ? ", with stand-ins" : ""),
                         findings,
+                        hasStandIns,
                         Stream.concat(
                                         Stream.concat(
                                                 Stream.of("whether the job starts: a dry run launches no cluster"),
                                                 notChecked.stream()),
-                                        runs.stream()
-                                                .flatMap(run -> gaps(
-                                                        run.substitutes(),
-                                                        run.cluster()
-                                                                .map(FittedCluster::assumed)
-                                                                .orElse(List.of()))))
+                                        runs.stream().flatMap(JobFindings::scope))
                                 .distinct()
                                 .toList())
-                : withoutRun("cannot run", findings, List.of());
+                : withoutRun("cannot run", findings, false, List.of());
     }
 
-    private static Stream<String> gaps(Substitutes substitutes, List<String> assumed) {
+    /** A dry run only says that a job can run, so the gaps of a trial lie outside its words. */
+    private static Stream<String> scope(DryRun run) {
+        return Stream.concat(
+                run.substitutes().gaps().stream().map(Finding::text),
+                scope(
+                        run.substitutes(),
+                        run.cluster().map(FittedCluster::assumed).orElse(List.of())));
+    }
+
+    private static Stream<String> scope(Substitutes substitutes, List<String> assumed) {
         return Stream.of(
                         substitutes.notChecked().stream(),
                         inOne("what Nonet made up or replaced: ", substitutes.madeUp()),
@@ -143,7 +135,7 @@ record JobFindings(
         return things.isEmpty() ? Stream.empty() : Stream.of(lead + String.join("; ", things));
     }
 
-    private JobReport withoutRun(String result, List<JobFinding> findings, List<String> gaps) {
+    private JobReport withoutRun(String result, List<JobFinding> findings, boolean hasStandIns, List<String> scope) {
         return new JobReport(
                 name,
                 places.files(),
@@ -151,8 +143,8 @@ record JobFindings(
                 List.of(firstStep),
                 findings,
                 Diagnosis.NONE,
-                Optional.empty(),
-                gaps,
+                hasStandIns,
+                scope,
                 Optional.empty(),
                 Duration.ZERO);
     }
@@ -162,10 +154,12 @@ record JobFindings(
         TrialFindings found = new TrialFindings(result, accepted);
         List<JobFinding> findings = found.at(places);
         Set<String> steps = new LinkedHashSet<>();
-        if (result.disturbances().isEmpty() || findings.stream().anyMatch(one -> !one.isOfDisturbance())) {
+        if (result.disturbances().isEmpty()
+                || findings.stream().anyMatch(one -> one.step().equals(JobReport.START))) {
             steps.add(firstStep);
         }
         result.disturbances().forEach(one -> steps.add(one.disturbance()));
+        findings.stream().map(JobFinding::step).filter(JobReport.GAPS::equals).forEach(steps::add);
         String word = outcome.end() == End.REFUSED ? "cannot run" : OutcomeWords.result(outcome);
         return new JobReport(
                 name,
@@ -174,13 +168,13 @@ record JobFindings(
                 List.copyOf(steps),
                 findings,
                 found.diagnosis,
-                Optional.empty(),
+                result.substitutes().standIns(),
                 Stream.of(
                                 notChecked.stream(),
                                 OutcomeWords.notChecked(outcome).stream(),
                                 outcome.differences().stream()
                                         .map(difference -> "a stock install. " + difference.text()),
-                                gaps(result.substitutes(), outcome.assumed()))
+                                scope(result.substitutes(), outcome.assumed()))
                         .flatMap(some -> some)
                         .distinct()
                         .toList(),

@@ -100,10 +100,6 @@ public final class JobResults {
         regressions.put(entry.name(), texts);
     }
 
-    public void notTried(JobEntry entry, String why) {
-        add(entry, () -> findings(entry, List.of()).notTried(why));
-    }
-
     public synchronized void refused(JobEntry entry, Refusal refusal) {
         if (repository.isEmpty()) {
             dryRuns.put(
@@ -129,7 +125,9 @@ public final class JobResults {
                     .warnings()
                     .forEach(warning -> host.say("nonet: warning: " + VisibleText.of(name) + ": " + warning));
         }
-        add(job.entry(), () -> findings(job.entry(), job.notChecked()).of(outcome, took));
+        // A failure that is accepted of the job says nothing about a change of the agents.
+        JobEntry entry = job.request().change().isPresent() ? job.entry().acceptingOnlyGaps() : job.entry();
+        add(entry, () -> findings(entry, job.notChecked()).of(outcome, took));
     }
 
     private synchronized void add(JobEntry entry, Supplier<JobReport> report) {
@@ -164,6 +162,11 @@ public final class JobResults {
     public synchronized boolean isUnexplained(ReadJob job) {
         return requireNonNull(reports().get(job.entry().name())).findings().stream()
                 .anyMatch(finding -> finding.id().equals(FindingType.INCONCLUSIVE.id()));
+    }
+
+    /** Whether any trial has ended in this way. */
+    public synchronized boolean has(TrialOutcome.End end) {
+        return trials.values().stream().anyMatch(trial -> trial.end() == end);
     }
 
     public synchronized Optional<TrialOutcome> trialOf(String job) {

@@ -7,6 +7,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.JobFinding;
@@ -40,7 +41,8 @@ final class TrialFindings {
                             .result(List.of(), List.of())
                             .otherFindings()
                     : result.otherFindings();
-            others.forEach(finding -> drafts.add(Draft.ofStart(finding)));
+            others.forEach(one ->
+                    drafts.add(FindingType.gravityOf(one) == Gravity.GAP ? Draft.ofGap(one) : Draft.ofStart(one)));
         }
         diagnosis = withoutAccepted(result);
     }
@@ -90,12 +92,10 @@ final class TrialFindings {
 
     /** @param jobs the results of all files in one disturbance */
     private void addDisturbance(List<JobTried> jobs) {
-        boolean isUnchecked = Survival.together(jobs).cameBackUnchecked();
         for (JobTried tried : jobs) {
             if (tried.verdict() == Verdict.FAILED) {
                 addFailures(tried);
-            } else if (tried.verdict() != Verdict.PASSED
-                    && (isUnchecked || !tried.cameBackUnchecked() || FindingType.WORK_NOT_CHECKED.isIn(tried))) {
+            } else if (tried.verdict() != Verdict.PASSED) {
                 FindingType question = tried.findings().stream()
                         .flatMap(finding -> Draft.typeOf(finding).question().stream())
                         .min(Comparator.naturalOrder())

@@ -67,7 +67,8 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
     private boolean isGone(JobEntry job, Accepted accepted, String id) {
         JobReport report = reports.get(job.name());
         return report != null
-                && report.whyNotTried().isEmpty()
+                && report.findings(JobReport.DRY_RUN).stream()
+                        .noneMatch(one -> one.id().equals(FindingType.NOT_RENDERED.id()))
                 && report.findings().stream()
                         .noneMatch(one ->
                                 one.id().equals(id) && accepted.covers(id, one.step(), one.text(), one.excerpt()))

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param finding the type of the obstacles
  * @param obstacles why it cannot run even with stand-ins; those of a template may hold its secrets
  * @param lacks what else it needs without stand-ins
+ * @param notes one for each service that it looks up in vain
  */
 record Examined(
         String path,
@@ -33,6 +34,13 @@ record Examined(
 
     boolean isUnrendered() {
         return finding == FindingType.NOT_CHECKED;
+    }
+
+    /** Whether its own programs cannot run. Each job of a repository runs alone, so one that looks up another's service cannot. */
+    boolean needsStandIns() {
+        return !lacks.isEmpty()
+                || !notes.isEmpty()
+                || rendering.filter(Rendering::hasPlaceholders).isPresent();
     }
 
     /** Of Nomad, for some of its settings. */

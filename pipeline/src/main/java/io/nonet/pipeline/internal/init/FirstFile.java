@@ -37,8 +37,6 @@ public final class FirstFile {
 
             # These hold for all jobs, and each job can differ.
             defaults:
-              # A small server runs in place of each task, and values that a job lacks are made up.
-              stand-ins: true
               # The jobs are only started. Remove this line to disturb them, too: that takes one or two minutes for each.
               against: none
               # With this line a single instance may be down, if it comes back by itself and with its data.
@@ -46,6 +44,10 @@ public final class FirstFile {
 
             %sjobs:
             """;
+
+    private static final List<String> STAND_INS = List.of(
+            "# A small server runs in place of each task. Remove this line once the job has what it lacks.",
+            "stand-ins: true");
 
     /** Such names say nothing without their folder. */
     private static final Set<String> COMMON_NAMES =
@@ -96,7 +98,8 @@ public final class FirstFile {
                     "\n  # These find the files that you add later. A pattern passes over the files of the entries above it.\n");
             families.forEach((pattern, rendering) -> {
                 text.append("  " + unusedName("new-templates", used) + ":\n    each: " + YamlText.of(pattern) + "\n");
-                keys(rendering).forEach(line -> text.append("    " + line + "\n"));
+                Stream.concat(keys(rendering).stream(), STAND_INS.stream().filter(any -> rendering.hasPlaceholders()))
+                        .forEach(line -> text.append("    " + line + "\n"));
             });
             text.append("  " + unusedName("new-jobs", used) + ":\n    each: " + YamlText.of(folders) + "\n");
         }
@@ -156,6 +159,9 @@ public final class FirstFile {
                 .forEach(lack -> lines.addAll(
                         comment("Without stand-ins it lacks: ", lack.text().replace(file.path() + ": ", ""))));
         file.notes().forEach(note -> lines.addAll(comment("Note: ", note)));
+        if (file.needsStandIns()) {
+            lines.addAll(STAND_INS);
+        }
         if (!file.obstacles().isEmpty()) {
             lines.add("accept:");
             file.obstacles().stream()
@@ -211,14 +217,14 @@ public final class FirstFile {
                 .toList();
     }
 
-    /** What is missing, and last how many jobs are checked, in sentences. */
+    /** What is missing, and last how many jobs were read, in sentences. */
     public List<String> summary() {
         List<Examined> checked = files.stream()
                 .filter(file -> file.obstacles().isEmpty() && !file.isUnrendered())
                 .toList();
         long unrendered = files.stream().filter(Examined::isUnrendered).count();
         long cannotRun = files.size() - checked.size() - unrendered;
-        long lacking = checked.stream().filter(file -> !file.lacks().isEmpty()).count();
+        long lacking = checked.stream().filter(Examined::needsStandIns).count();
         long madeUp = recipes(checked)
                 .filter(recipe -> !recipe.placeholders().isEmpty())
                 .count();
@@ -252,9 +258,9 @@ public final class FirstFile {
                         + ". What to do: " + program.howToGet);
             }
         }
-        lines.add("Next: ./nonet try starts them with stand-ins."
+        lines.add("Next: ./nonet try starts them."
                 + (recipes(files).findAny().isPresent() ? " A dry run checks templates only with --render." : ""));
-        lines.add("Really checked: " + checked.size() + " of " + Phrases.count(files.size(), "job")
+        lines.add("None has run yet. Nomad has read " + checked.size() + " of " + Phrases.count(files.size(), "job")
                 + (madeUp > 0 ? ", " + madeUp + " of them with placeholders, which the file marks with TODO." : "."));
         return lines;
     }

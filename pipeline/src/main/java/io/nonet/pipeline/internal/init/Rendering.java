@@ -13,4 +13,8 @@ record Rendering(TemplateLanguage language, Recipe recipe, List<String> reads) {
     Rendering {
         reads = reads.stream().distinct().toList();
     }
+
+    boolean hasPlaceholders() {
+        return !recipe.placeholders().isEmpty();
+    }
 }

@@ -3,6 +3,7 @@ package io.nonet.pipeline.internal.init;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.internal.settings.Key;
@@ -39,7 +40,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Examines the job files of a repository, and renders those that are templates. */
 public final class Survey {
@@ -49,9 +49,15 @@ public final class Survey {
     private final Host host;
     private final Function<JobFile, DryRun> asItIs;
     private final Function<JobFile, DryRun> withStandIns;
+    private final Function<JobFile, List<String>> unavailableImages;
     private final Templates templates;
 
-    Survey(Host host, Function<JobFile, DryRun> asItIs, Function<JobFile, DryRun> withStandIns) {
+    Survey(
+            Host host,
+            Function<JobFile, DryRun> asItIs,
+            Function<JobFile, DryRun> withStandIns,
+            Function<JobFile, List<String>> unavailableImages) {
+        this.unavailableImages = unavailableImages;
         this.host = host;
         this.asItIs = asItIs;
         this.withStandIns = withStandIns;
@@ -84,7 +90,10 @@ public final class Survey {
                                                     .withNeeds(JobNeeds.NONE.withStandIns())),
                                             offline,
                                             cluster)
-                                    .get(0))
+                                    .get(0),
+                            file -> TaskImages.unavailable(
+                                    parser.read(cluster.choice().mark(file), base)
+                                            .model()))
                     .firstFile(found, versions, mayRender);
         }
     }
@@ -142,7 +151,7 @@ public final class Survey {
                     Optional.empty(),
                     FindingType.CANNOT_RUN,
                     run.obstacles().all(),
-                    lacks(file, run).toList(),
+                    lacks(file, run),
                     run.notes().stream()
                             .filter(note -> note.startsWith(DryRunNotes.LOOKUP))
                             .toList());
@@ -158,9 +167,16 @@ public final class Survey {
     }
 
     /** What a file needs without stand-ins, besides what its dry run with them has found. */
-    private Stream<Obstacle> lacks(JobFile file, DryRun run) {
-        return asItIs.apply(file).obstacles().all().stream()
-                .filter(lack -> !run.missing().contains(lack.text()));
+    private List<Obstacle> lacks(JobFile file, DryRun run) {
+        DryRun real = asItIs.apply(file);
+        if (real.canRun()) {
+            return unavailableImages.apply(file).stream()
+                    .map(image -> Obstacle.of("the image " + image + ", which your Docker neither has nor can pull"))
+                    .toList();
+        }
+        return real.obstacles().all().stream()
+                .filter(lack -> !run.missing().contains(lack.text()))
+                .toList();
     }
 
     private Examined rendered(String name, Rendering rendering) {
@@ -177,11 +193,14 @@ public final class Survey {
                     Optional.of(rendering),
                     FindingType.CANNOT_RUN,
                     run.obstacles().all(),
-                    // Other lacks may quote its values.
                     run.job().isEmpty()
                             ? List.of()
-                            : lacks(file, run)
-                                    .filter(lack -> lack.neededNomad().isPresent())
+                            : lacks(file, run).stream()
+                                    // Other lacks may quote its values.
+                                    .map(lack -> lack.neededNomad().isPresent()
+                                            ? lack
+                                            : Obstacle.of("a value or an image, which a trial without them names"))
+                                    .distinct()
                                     .toList(),
                     List.of());
         } catch (Render.FailedException e) {

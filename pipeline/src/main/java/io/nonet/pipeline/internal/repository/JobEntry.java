@@ -3,6 +3,7 @@ package io.nonet.pipeline.internal.repository;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Setting.Given;
 import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
@@ -38,6 +39,20 @@ public record JobEntry(
     /** With these settings on top of its own. */
     public JobEntry with(Collection<Setting> particular) {
         return new JobEntry(name, line, files, render, reads, accepted, settings.with(particular));
+    }
+
+    public JobEntry acceptingOnlyGaps() {
+        List<Accepted> gaps = accepted.stream()
+                .map(one -> new Accepted(
+                        one.findings().stream()
+                                .filter(id -> FindingType.of(id).orElseThrow().gravity() == FindingType.Gravity.GAP)
+                                .toList(),
+                        one.against(),
+                        one.text(),
+                        one.reason(),
+                        one.line()))
+                .toList();
+        return new JobEntry(name, line, files, render, reads, gaps, settings);
     }
 
     /** The same settings for another job. */

@@ -186,7 +186,7 @@ class SurveyTest {
                     throw new AssertionError("needs no Docker");
                 },
                 line -> {});
-        FirstFile first = new Survey(host, nomad, nomad)
+        FirstFile first = new Survey(host, nomad, nomad, file -> List.of())
                 .firstFile(FoundFiles.search(folder, List.of(folder)), Map.of(), any -> mayRender);
         write("nonet.yaml", first.text());
         return first;

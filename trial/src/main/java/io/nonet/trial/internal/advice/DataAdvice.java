@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.advice;
 
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.facts.DataLoss;
@@ -11,7 +12,10 @@ import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Writes;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -24,23 +28,36 @@ public final class DataAdvice {
     /** Why the data was lost, where no lines can keep it. */
     public final List<String> obstacles = new ArrayList<>();
 
+    /** Why the data was lost although the file has a volume, by the block of that. */
+    public final Map<Origin, String> wrongMounts = new LinkedHashMap<>();
+
     private final Group group;
+    private final List<IdleVolume> idle;
 
     /** For lost files. Only if Nomad has stopped the instances in order could it copy their disks. */
-    public static DataAdvice of(Group group, DataLoss loss, boolean wasStopped) {
-        return new DataAdvice(group, loss.files(Fate.LEFT_BEHIND), loss.files(Fate.NAMED_AFTER_HOST), wasStopped);
+    public static DataAdvice of(Group group, DiskRecord disks, DataLoss loss, boolean wasStopped) {
+        return new DataAdvice(
+                group, disks, loss.files(Fate.LEFT_BEHIND), loss.files(Fate.NAMED_AFTER_HOST), wasStopped);
     }
 
     /** For a task that is known to have lost data. If none of its files is sure to be that, those count that may be. */
     public static DataAdvice forTask(Group group, DiskRecord disks, String task, boolean wasStopped) {
         DataLoss loss = DataLoss.of(disks, file -> !file.task().equals(task), true);
         if (!loss.data().isEmpty()) {
-            return of(group, loss, wasStopped);
+            return of(group, disks, loss, wasStopped);
         }
-        DataAdvice found = new DataAdvice(group, loss.files(Fate.MAYBE_LEFT_BEHIND), List.of(), wasStopped);
+        DataAdvice found = new DataAdvice(group, disks, loss.files(Fate.MAYBE_LEFT_BEHIND), List.of(), wasStopped);
         boolean isInContainer = group.block().tasks().stream()
                 .anyMatch(own -> own.name().equals(task) && own.driver().equals("docker"));
         // Redis writes its first file only after a while, or when it stops.
+        if (found.advice.isEmpty()) {
+            disks.changes().stream()
+                    .flatMap(change -> change.before().stream())
+                    .flatMap(disk -> disk.unnamedByTask().stream())
+                    .filter(volume -> volume.task().equals(task))
+                    .findFirst()
+                    .ifPresent(volume -> found.remounts(new Home(task, volume.path())));
+        }
         if (found.advice.isEmpty() && isInContainer && !group.keepsDataOrWorksAlone()) {
             found.volume(
                     new Home(task, NEW_FOLDER),
@@ -68,13 +85,20 @@ public final class DataAdvice {
         return this;
     }
 
-    private DataAdvice(Group group, List<File> leftBehind, List<File> namedAfterHost, boolean wasStopped) {
+    private DataAdvice(
+            Group group, DiskRecord disks, List<File> leftBehind, List<File> namedAfterHost, boolean wasStopped) {
         this.group = group;
+        this.idle = new ArrayList<>(IdleVolume.in(group, disks));
         namedAfterHost.stream().map(File::task).distinct().forEach(this::hostName);
         List<File> inContainers = leftBehind.stream()
                 .filter(file -> file.isInContainer() && !file.task().isEmpty())
                 .toList();
-        List<Home> homes = inContainers.stream().map(Home::of).distinct().toList();
+        List<Home> homes = new ArrayList<>();
+        for (Home home : inContainers.stream().map(Home::of).distinct().toList()) {
+            if (!remounts(home)) {
+                homes.add(home);
+            }
+        }
         boolean isInUse = inContainers.stream()
                 .anyMatch(file -> file.has(Sign.OPEN) || file.has(Sign.MAPPED) || file.has(Sign.SYNCED));
         boolean migrates = group.block().disk().migrates();
@@ -113,6 +137,33 @@ public final class DataAdvice {
         }
     }
 
+    /** Advises to mount a volume that the file has already. Returns whether it has one. */
+    private boolean remounts(Home home) {
+        Optional<IdleVolume> found = idle.stream()
+                .filter(volume -> volume.task().equals(home.task()))
+                .findFirst();
+        found.ifPresent(volume -> {
+            idle.removeIf(other ->
+                    other.origin().equals(volume.origin()) && other.words().equals(volume.words()));
+            if (home.folder().isEmpty()) {
+                wrongMounts.put(
+                        volume.origin(),
+                        "Task " + home.task() + " keeps data among the files of its image. " + volume.words() + ".");
+                return;
+            }
+            wrongMounts.put(
+                    volume.origin(),
+                    "Task " + home.task() + " keeps its data in " + home.folder() + ". " + volume.words() + ".");
+            advice.add(ServiceAdvice.at(
+                    volume.origin(),
+                    group,
+                    AdviceKind.HOST_VOLUME,
+                    "Mount that volume at " + home.folder() + ", or point the program at it.",
+                    ServiceAdvice.inTask(home.task(), volume.lines().apply(home.folder()))));
+        });
+        return found.isPresent();
+    }
+
     /** @param isInUse whether a program works on the files, so that two instances must not share them */
     private void volume(Home home, String suffix, boolean isInUse, String problem) {
         String source = group.name() + "-data" + suffix;
@@ -139,13 +190,7 @@ public final class DataAdvice {
         advise(
                 AdviceKind.HOST_VOLUME,
                 problem + " A host volume outlives the container. "
-                        + (dropsCanary ? "Remove the canary, which would share it. " : "") + where
-                        + group.block().volumes().stream()
-                                .filter(own -> !own.isReadOnly())
-                                .findFirst()
-                                .map(own -> " Or point the program at the group's volume " + own.name()
-                                        + ", or mount that there.")
-                                .orElse(""),
+                        + (dropsCanary ? "Remove the canary, which would share it. " : "") + where,
                 """
                 volume "%1$s" {
                   type   = "host"

@@ -5,6 +5,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class DryRunNotes {
             notes.addAll(UnseenChanges.in(group));
         }
         substitutes.notChecked().forEach(thing -> notes.add("not covered: " + thing));
+        Findings.texts(substitutes.gaps()).forEach(gap -> notes.add("a trial will not pass: " + gap));
 
         return notes.stream().distinct().toList();
     }

@@ -9,7 +9,6 @@ import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,6 @@ public final class RestartAdvice {
               delay_function = "constant"
               unlimited      = true
             }""";
-
-    /** What a program gets to start. The advice says that a slower one needs more. */
-    private static final Duration TO_START = Duration.ofSeconds(15);
 
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(30);
     private static final int USUAL_LIMIT = 3;
@@ -92,29 +88,26 @@ public final class RestartAdvice {
 
     /** A service in the group has no grace after a crash, so its limit must outlast a restart. */
     private static Advice checkRestart(Group group, ServiceBlock service, CheckBlock check) {
-        Duration restart = group.mainTasks()
-                .map(task -> task.restart().longestDelay())
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO)
-                .plus(TO_START);
+        Duration restart = group.longestRestart();
         // A single instance is also advised to check more often, and the limit must fit that.
         boolean isShortened = group.count() == 1 && service.task().isEmpty() && ServiceAdvice.mayRunMoreOften(check);
         Duration interval = isShortened ? ServiceAdvice.SHORT_INTERVAL : check.interval();
         long limit = service.task().isPresent() ? USUAL_LIMIT : Math.max(USUAL_LIMIT, restart.dividedBy(interval) + 2);
         boolean hasGrace = check.restartGrace()
-                .filter(grace -> grace.compareTo(TO_START) >= 0)
+                .filter(grace -> grace.compareTo(Group.TO_START) >= 0)
                 .isPresent();
         Advice advice = ServiceAdvice.inService(
                 group,
                 service,
                 AdviceKind.CHECK_RESTART,
                 "Let Nomad restart a task whose check keeps failing. If its start takes more than "
-                        + TO_START.toSeconds() + " s, raise the grace"
+                        + Group.TO_START.toSeconds() + " s, raise the grace"
                         + (service.task().isPresent() ? "." : " and the limit."),
                 (isShortened ? ServiceAdvice.withShortInterval(check) + "\n" : "")
                         + ServiceAdvice.block(
                                 "check_restart",
-                                "limit = " + limit + (hasGrace ? "" : "\ngrace = \"" + TO_START.toSeconds() + "s\"")));
+                                "limit = " + limit
+                                        + (hasGrace ? "" : "\ngrace = \"" + Group.TO_START.toSeconds() + "s\"")));
         return ServiceAdvice.withValue(advice, List.of(service.name()), limit);
     }
 }

@@ -1,7 +1,9 @@
 package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.CheckBlock;
+import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.PlacementRules.Spread;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -116,7 +118,39 @@ public final class ServiceAdvice {
     }
 
     public static Advice inGroup(Group group, AdviceKind kind, String why, String lines) {
-        return at(group.origin(), group, kind, why, lines);
+        return at(blockOf(group, kind), group, kind, why, lines);
+    }
+
+    /** The block that such advice changes, if the file has one; else the group. */
+    private static Origin blockOf(Group group, AdviceKind kind) {
+        GroupBlock own = group.block();
+        Origin block =
+                switch (kind.stanza()) {
+                    case "update" -> own.update().isGiven() ? own.update().origin() : own.origin();
+                    case "reschedule" -> own.reschedule().origin();
+                    case "ephemeral_disk" -> own.disk().origin();
+                    case "spread" ->
+                        own.placement().spreads().stream()
+                                .map(Spread::origin)
+                                .findFirst()
+                                .orElse(own.origin());
+                    default -> own.origin();
+                };
+        return block.isIn(own.origin()) && block.line() > 0 ? block : own.origin();
+    }
+
+    /** Advises a spread for instances that all ran in this place. */
+    public static Advice spread(Group group, String attribute, String over, String place) {
+        String beside = group.block().placement().spreads().stream()
+                .findFirst()
+                .map(other ->
+                        " The spread by " + other.attribute() + " does not keep them apart, so add this one beside it.")
+                .orElse("");
+        return inGroup(
+                group,
+                AdviceKind.SPREAD,
+                "Spread the instances over the " + over + ". All of them ran " + place + "." + beside,
+                block("spread", "attribute = \"" + attribute + "\""));
     }
 
     /** Advises these lines in the block of a group, at the line of any block. */

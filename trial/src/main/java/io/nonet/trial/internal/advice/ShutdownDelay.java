@@ -30,8 +30,7 @@ public final class ShutdownDelay {
     public static Optional<Advice> whereLacking(Group group, List<ServiceProbe> probes, String why) {
         boolean isPolled = probes.stream().anyMatch(probe -> probe.through().equals(Optional.of(Balancer.TRAEFIK)));
         List<ServiceBlock> lacking = ServiceProbe.asked(group, probes).stream()
-                .filter(service ->
-                        group.shutdownDelay(service).isZero() || (isPolled && !outlastsTraefik(group, service)))
+                .filter(service -> group.stopsTooSoon(service) || (isPolled && !outlastsTraefik(group, service)))
                 .toList();
         if (lacking.isEmpty()) {
             return Optional.empty();

@@ -22,21 +22,17 @@ public final class TemplateAdvice {
         return Optional.of(advice(group, task, template, why + "; use the signal that its program reloads on.", lines));
     }
 
-    /**
-     * A mode that does not restart the task; empty if the task would then keep a text that it must not keep.
-     *
-     * @param preface sentences that come before the advice's own, or nothing
-     */
-    public static Optional<Advice> withoutRestart(Group group, TaskBlock task, TemplateBlock template, String preface) {
+    /** A mode that does not restart the task; empty if the task would then keep a text that it must not keep. */
+    public static Optional<Advice> withoutRestart(Group group, TaskBlock task, TemplateBlock template) {
         if (mayStayOld(template)) {
             String why =
                     "Let the task keep its values until its next start. To bring new ones into use, roll out a new version of the job.";
             String lines = "destination = \"" + template.destination() + "\"\nchange_mode = \"noop\"";
-            return Optional.of(advice(group, task, template, preface + why, lines));
+            return Optional.of(advice(group, task, template, why, lines));
         }
         return UnseenChanges.isMountedAlone(task, template)
                 ? Optional.empty()
-                : signal(group, task, template, preface + "Let the task reload the file on a signal");
+                : signal(group, task, template, "Let the task reload the file on a signal");
     }
 
     /** A task that kept an old address or an expired secret would fail later. One that can reload a key should do so. */

@@ -92,6 +92,7 @@ final class ProblemTitle {
             case SPLIT_BRAIN -> "an isolated member accepts writes";
             case UNSHARED_DATA -> "its instances share no data";
             case NOTHING_MOUNTED -> "nothing is mounted at its image's volume";
+            case WRONG_MOUNT -> "its volume is not mounted where its data is";
             case MOVED_MOUNT -> "its volume moves to another path";
             case ONE_WRITER -> "it depends on one primary";
             case STALE_REPLICA -> "a replica stops replicating";

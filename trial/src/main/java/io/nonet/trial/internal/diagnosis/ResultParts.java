@@ -37,6 +37,7 @@ final class ResultParts {
         FindingType.DATA_STAYS,
         FindingType.UNSAVED_WRITES,
         FindingType.NOTHING_MOUNTED,
+        FindingType.WRONG_MOUNT,
         FindingType.MOVED_MOUNT,
         FindingType.UNSHARED_DATA,
         FindingType.SPLIT_BRAIN,

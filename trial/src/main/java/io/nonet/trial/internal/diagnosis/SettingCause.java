@@ -26,8 +26,7 @@ record SettingCause(String title, String sentence) {
         return switch (kind) {
             case SECOND_INSTANCE ->
                 cause("it runs a single instance", "Nothing answers while the only instance of %s is down.");
-            case SPREAD ->
-                cause("its instances are not spread", "Without a spread, Nomad put all instances of %s in one place.");
+            case SPREAD -> cause("no spread keeps its instances apart", "Nomad put all instances of %s in one place.");
             case CANARY_UPDATE, SERIAL_UPDATE, CANARY, MAX_PARALLEL -> Optional.of(EARLY_STOP);
             case CANARY_TAGS ->
                 cause(
@@ -42,7 +41,7 @@ record SettingCause(String title, String sentence) {
                         "its min_healthy_time is too short",
                         "The new instances of %s died only after their min_healthy_time had passed.");
             case AUTO_REVERT ->
-                cause("it has no auto_revert", "Without auto_revert, Nomad does not restart the old version of %s.");
+                cause("its auto_revert is off", "Without auto_revert, Nomad does not restart the old version of %s.");
             case PROGRESS_DEADLINE ->
                 cause("its progress_deadline is long", "Nomad reverts %s only when its deployment has timed out.");
             case CHECK ->

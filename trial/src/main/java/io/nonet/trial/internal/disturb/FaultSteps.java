@@ -7,6 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.Notes;
 import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
@@ -150,7 +151,7 @@ public final class FaultSteps {
                 "wait until the cluster is ready", setup.jobs().timers.recovery(), () -> cluster.readiness()
                         .awaitUnaided());
         if (!unhealed.isEmpty()) {
-            story.warn(notHealed());
+            Notes.incident(cluster.timeline(), notHealed());
             afterwards(() -> {
                 cluster.readiness().recover(Polling.READY_AGAIN);
                 unhealed = List.of();

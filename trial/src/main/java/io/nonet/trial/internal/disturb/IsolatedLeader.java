@@ -35,6 +35,6 @@ record IsolatedLeader(Agent agent) implements Disturber {
         NodeSpec leader = LeaderFaults.leader(stage, system);
         stage.faults.withClusterFault(
                 NetworkFault.drop(Partition.isolate(stage.cluster.topology(), leader.name())),
-                () -> LeaderFaults.awaitSuccessor(stage, system, leader));
+                LeaderFaults.election(stage, system, leader));
     }
 }

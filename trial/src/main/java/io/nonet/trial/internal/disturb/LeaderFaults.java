@@ -6,6 +6,7 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Service;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -28,7 +29,8 @@ final class LeaderFaults {
         if (!client.is(Role.NOMAD_SERVER)) {
             return;
         }
-        stage.story.warn(
+        Notes.notCovered(
+                stage.cluster.timeline(),
                 "These clients are servers, too, and Nonet took away only one that did not lead Nomad. If the leader's machine is"
                         + " lost, Nomad replaces its tasks "
                         + Phrases.time(stage.jobs.timers.servers().failoverHeartbeatTtl())
@@ -51,11 +53,26 @@ final class LeaderFaults {
         return agent == Agent.CONSUL ? stage.cluster.consulSystem() : stage.cluster.nomadSystem();
     }
 
-    static void awaitSuccessor(Stage stage, AgentSystem system, NodeSpec leader) {
-        List<NodeSpec> others = system.servers().stream()
+    /** Call it just before the leader is hit. Returns the wait for its successor, whose election has the vendor's timers. */
+    static Runnable election(Stage stage, AgentSystem system, NodeSpec leader) {
+        if (system.agent() != Agent.CONSUL || !StockElection.isNeeded(stage.cluster)) {
+            return () -> awaitSuccessor(stage, system, leader);
+        }
+        StockElection election = new StockElection(stage);
+        return () -> {
+            awaitSuccessor(stage, system, leader);
+            election.end(others(system, leader));
+        };
+    }
+
+    private static List<NodeSpec> others(AgentSystem system, NodeSpec leader) {
+        return system.servers().stream()
                 .filter(server -> !server.equals(leader))
                 .toList();
+    }
 
+    private static void awaitSuccessor(Stage stage, AgentSystem system, NodeSpec leader) {
+        List<NodeSpec> others = others(system, leader);
         stage.waits.forCluster(
                 "the other servers elect a leader",
                 stage.jobs.timers.recovery(),

@@ -34,6 +34,6 @@ record LostLeader(Agent agent) implements AgentLoss {
         NodeSpec leader = LeaderFaults.leader(stage, system);
         return new Victim(
                 new ProcessFault(leader.name(), system.service(), ProcessFault.Action.KILL),
-                () -> LeaderFaults.awaitSuccessor(stage, system, leader));
+                LeaderFaults.election(stage, system, leader));
     }
 }

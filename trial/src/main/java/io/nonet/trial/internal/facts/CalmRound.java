@@ -74,7 +74,8 @@ public final class CalmRound {
                 round.traffic().stream().map(this::calm).toList(),
                 servicesDown,
                 round.jobs().stream().map(job -> calm(job, troubles.end())).toList(),
-                round.timeZero());
+                round.timeZero(),
+                round.service());
     }
 
     public boolean explainsTheOutcome() {

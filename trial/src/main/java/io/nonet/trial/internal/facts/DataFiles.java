@@ -119,7 +119,7 @@ public final class DataFiles {
     }
 
     /** Whether a program may have made an empty folder for its data. */
-    static boolean mayBeForData(String folder) {
+    public static boolean mayBeForData(String folder) {
         return Stream.of(DISPOSABLE, OUTPUT, SCRATCH_FOLDER)
                 .noneMatch(name -> name.matcher(folder + "/").matches());
     }

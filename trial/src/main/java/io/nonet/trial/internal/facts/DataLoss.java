@@ -121,17 +121,9 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
 
     /** What Nonet cannot tell about a group's files. */
     public List<String> notChecked(Group group) {
-        List<String> open = new ArrayList<>();
-        paths(Fate.MAYBE_LEFT_BEHIND)
-                .ifPresent(files ->
-                        open.add("whether " + group + " needs " + files + ", which its replacement did not get"));
-        paths(Fate.MAYBE_NOT_USED)
-                .filter(any -> data().isEmpty())
-                .ifPresent(files -> open.add("whether " + group + " still uses what it wrote to " + files));
-        unseen.keySet()
-                .forEach(folder ->
-                        open.add("some files of " + group + " in " + folder + ", which has too many to look at"));
-        return open;
+        return unseen.keySet().stream()
+                .map(folder -> "some files of " + group + " in " + folder + ", which has too many to look at")
+                .toList();
     }
 
     public Optional<String> paths(Fate... fates) {

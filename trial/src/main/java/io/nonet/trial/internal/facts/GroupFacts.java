@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.facts;
 
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.workload.Answered;
@@ -99,6 +100,13 @@ public final class GroupFacts implements Located {
         return round.record.groups().stream()
                 .filter(one -> one.equals(seen) || beside.contains(one.group()))
                 .toList();
+    }
+
+    /** Whether its own programs have started again, and no check of the user has passed since. */
+    public boolean mayHaveLostData() {
+        return events.have(EventType.STARTED)
+                && !round.checkPassed()
+                && !job.substitutes().standIns();
     }
 
     public boolean answersAgain() {

@@ -89,12 +89,13 @@ public record Symptoms(
         return have(Symptom.FAILED) && couldHandOver();
     }
 
-    /** Whether it was down with several instances, which a {@code spread} could keep apart. */
-    public boolean lackedASpread() {
+    /** Whether it was down with several instances, and has no {@code spread} by an attribute with this word. */
+    public boolean lackedASpread(String word) {
         return have(Symptom.SILENT)
                 && !have(Symptom.PINNED)
                 && group.count() > 1
-                && !group.block().isSpread();
+                && group.block().placement().spreads().stream()
+                        .noneMatch(spread -> spread.attribute().contains(word));
     }
 
     public boolean wasDownInUpdate() {

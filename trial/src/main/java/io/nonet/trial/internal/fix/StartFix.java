@@ -81,7 +81,9 @@ record StartFix(JobCopies copies, Function<List<Change>, TrialOutcome> trial) {
         TrialResult result = outcome.result();
         return failedStarts(outcome).isEmpty()
                 && (result.survived()
-                        || result.otherFindings().stream().anyMatch(FindingType.WORK_TOO_SHORT::matches)
+                        || result.otherFindings().stream()
+                                .anyMatch(one -> FindingType.WORK_TOO_SHORT.matches(one)
+                                        || FindingType.gravityOf(one) == FindingType.Gravity.GAP)
                         || !result.disturbances().stream().allMatch(FindingType.SKIPPED::isIn));
     }
 }

@@ -8,6 +8,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;
@@ -67,7 +68,9 @@ public final class AppArmorProfiles {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            story.warn("Nonet cannot tell whether the host's AppArmor is to blame: " + Story.reason(e));
+            Notes.incident(
+                    cluster.timeline(),
+                    "Nonet cannot tell whether the host's AppArmor is to blame: " + Story.reason(e));
             return;
         }
         if (!denials.isEmpty()) {

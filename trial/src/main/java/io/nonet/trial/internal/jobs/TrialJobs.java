@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
@@ -336,7 +338,7 @@ public final class TrialJobs {
                 watch.look();
                 observer.look();
                 long complete = work.allocations().stream()
-                        .filter(one -> one.clientStatus().equals("complete"))
+                        .filter(one -> one.clientStatus().equals("complete") && !JobVersion.wasOutOfTime(one))
                         .count();
                 workTime = Collections.max(List.of(workTime, cluster.timeline().since(began)));
                 Optional<String> missing = Optional.of(
@@ -347,6 +349,9 @@ public final class TrialJobs {
                         && work.allocations().stream()
                                 .anyMatch(one -> one.clientStatus().equals("failed"))) {
                     throw new GivenUp(missing.get());
+                }
+                if (work.allocations().stream().anyMatch(JobVersion::wasOutOfTime)) {
+                    throw new GivenUp("Nomad has killed an allocation at its max_run_duration");
                 }
                 return missing;
             });
@@ -453,7 +458,8 @@ public final class TrialJobs {
                         .filter(deployment -> deployment.status().equals("running"))
                         .isEmpty()))
                 .ifPresent(
-                        missing -> story.warn(
+                        missing -> Notes.notCovered(
+                                cluster.timeline(),
                                 "Job " + job.id()
                                         + ": its deployment has not ended. Nomad may not replace the tasks of an unreachable client during it."));
     }

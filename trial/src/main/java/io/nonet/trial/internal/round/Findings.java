@@ -76,6 +76,21 @@ public final class Findings {
         return findings.stream().anyMatch(finding -> finding.kind().equals(Finding.FAILURE));
     }
 
+    public static List<String> texts(List<Finding> findings) {
+        return findings.stream().map(Finding::text).toList();
+    }
+
+    public static boolean isGapOfData(Finding finding) {
+        return isAny(
+                finding,
+                FindingType.UNMOUNTED_VOLUME,
+                FindingType.STRANDED_VOLUME,
+                FindingType.EMPTY_VOLUME,
+                FindingType.WRITES_AT_STOP,
+                FindingType.DATA_NOT_CHECKED,
+                FindingType.NO_WRITES);
+    }
+
     public static boolean isAny(Finding finding, FindingType... types) {
         return Stream.of(types).anyMatch(type -> type.matches(finding));
     }

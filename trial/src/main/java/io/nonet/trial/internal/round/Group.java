@@ -46,6 +46,12 @@ public record Group(
         boolean isBatch,
         ClientTimes clients) {
 
+    /** For how long a caller goes on using an instance that has left the catalog. */
+    public static final Duration CALLERS_LAG = Duration.ofSeconds(1);
+
+    /** What a program gets to start. */
+    public static final Duration TO_START = Duration.ofSeconds(15);
+
     private static final Pattern NAMES_CONSUL = Pattern.compile("(?i)consul|\\b(850[0-3]|8600)\\b");
 
     private static final Duration USUAL_KILL_TIMEOUT = Duration.ofSeconds(5);
@@ -161,6 +167,11 @@ public record Group(
      */
     public Duration shutdownDelay(ServiceBlock service) {
         return service.task().map(this::shutdownDelay).orElseGet(this::shutdownDelay);
+    }
+
+    /** Whether an instance may stop while callers still use it for this service. */
+    public boolean stopsTooSoon(ServiceBlock service) {
+        return shutdownDelay(service).compareTo(CALLERS_LAG) < 0;
     }
 
     /** Whether its instances outlast one of their services. */
@@ -306,6 +317,22 @@ public record Group(
         return services().stream().flatMap(service -> service.checks().stream()).toList();
     }
 
+    /** Whether the {@code check_restart} of a check may act before a task that has crashed is up again, unless its grace lasts. */
+    public boolean outrunsARestart(CheckBlock check) {
+        return check.timeToRestart()
+                .filter(time -> time.compareTo(longestRestart()) < 0)
+                .isPresent();
+    }
+
+    /** From the crash of a main task until it is up again: its delay, and what a program usually gets to start. */
+    public Duration longestRestart() {
+        return mainTasks()
+                .map(task -> task.restart().longestDelay())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .plus(TO_START);
+    }
+
     public boolean usesVault() {
         return block.usesVault();
     }
@@ -370,7 +397,7 @@ public record Group(
     }
 
     /** Whether a mount of the driver {@code docker} can be written to, and is no file of the allocation such as a template's. */
-    private static boolean isForData(TaskBlock.Mount mount) {
+    public static boolean isForData(TaskBlock.Mount mount) {
         return !mount.isReadOnly() && !mount.source().matches("(\\./)?(local|secrets)\\b.*");
     }
 }

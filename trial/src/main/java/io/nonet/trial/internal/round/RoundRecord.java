@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param servicesDown when each service had no healthy instance, if it ever had none
  * @param jobs in the order of their files
  * @param timeZero when the timeline began, by the clock of the tasks' events; empty if they had none
+ * @param service the only one that the user has asked about; empty for all
  */
 public record RoundRecord(
         String disturbance,
@@ -33,7 +34,8 @@ public record RoundRecord(
         List<Traffic> traffic,
         Map<String, Span> servicesDown,
         List<JobRecord> jobs,
-        Optional<Instant> timeZero) {
+        Optional<Instant> timeZero,
+        Optional<String> service) {
     public RoundRecord {
         traffic = List.copyOf(traffic);
         servicesDown = Collections.unmodifiableMap(new TreeMap<>(servicesDown));
@@ -64,6 +66,11 @@ public record RoundRecord(
             return requests.probe();
         }
 
+        /** Whether its clients go on asking an instance for a moment after it has left the catalog. */
+        public boolean keepsStaleAddresses() {
+            return probe().through().isEmpty() && writes.isEmpty() && !isPaced;
+        }
+
         /** Whether it goes to a store, or is meant to change something. */
         public boolean showsState() {
             return probe().asksForChanges() || writes.isPresent() || noWrites.isPresent();
@@ -83,7 +90,17 @@ public record RoundRecord(
                         .toList()))
                 .toList();
         return new RoundRecord(
-                disturbance, impact, limits, evidence, troubles, check, traffic, servicesDown, changed, timeZero);
+                disturbance,
+                impact,
+                limits,
+                evidence,
+                troubles,
+                check,
+                traffic,
+                servicesDown,
+                changed,
+                timeZero,
+                service);
     }
 
     /** The same if recovery had been the goal. */
@@ -98,7 +115,12 @@ public record RoundRecord(
                 traffic,
                 servicesDown,
                 jobs,
-                timeZero);
+                timeZero,
+                service);
+    }
+
+    public boolean isAimedAt(String name) {
+        return service.map(name::equals).orElse(true);
     }
 
     /** Those of all jobs. */

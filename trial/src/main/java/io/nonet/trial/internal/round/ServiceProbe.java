@@ -38,6 +38,13 @@ public record ServiceProbe(
         this(registrations, call, isChosen, false, Optional.empty());
     }
 
+    /** The same for a guessed request that the service does have. An error such as 404 is a failure then. */
+    public ServiceProbe withoutExcuse() {
+        Call own = new Call(
+                call.protocol, call.tls, call.method, call.path, call.body, call.headers, call.port, call.serverName);
+        return new ServiceProbe(registrations, own, isChosen, isDirect, through);
+    }
+
     public ServiceProbe direct() {
         return new ServiceProbe(registrations, call, isChosen, true, through);
     }
@@ -108,7 +115,7 @@ public record ServiceProbe(
      * @param path for gRPC the service whose health is asked; empty for the whole server
      * @param port a label or a number; empty for the service's own port
      * @param serverName for TLS; empty for none
-     * @param isGuessed whether nothing says that the service has this path, or shows it without credentials
+     * @param isGuessed whether the service may lack this path, or want credentials for it. Such a call shows no availability
      */
     public record Call(
             Protocol protocol,

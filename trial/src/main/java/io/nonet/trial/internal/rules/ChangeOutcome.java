@@ -10,8 +10,24 @@ import java.util.stream.Stream;
 
 /** Tells what a rehearsal has done and found. What the jobs do wrong without the change does not count against it. */
 final class ChangeOutcome implements Rule<JobFacts> {
+    /** These gaps follow from the job file, and a rehearsal gives no verdict on that. */
+    private static final List<FindingType> OF_THE_JOB = List.of(
+            FindingType.UNMOUNTED_VOLUME,
+            FindingType.STRANDED_VOLUME,
+            FindingType.EMPTY_VOLUME,
+            FindingType.WRITES_AT_STOP,
+            FindingType.DATA_NOT_CHECKED,
+            FindingType.LUCKY_STOP,
+            FindingType.LUCKY_RESTART,
+            FindingType.POLLING_BALANCER,
+            FindingType.YOUNG_ALLOCATION);
+
     @Override
     public void check(JobFacts job, Report report) {
+        if (job.record.sightings().stream()
+                .anyMatch(seen -> seen instanceof Sighting.ChangeMade || seen instanceof Sighting.WentBack)) {
+            report.disregard(OF_THE_JOB.stream().map(FindingType::id).toList());
+        }
         for (Sighting sighting : job.record.sightings()) {
             if (sighting instanceof Sighting.FailsAnyway seen) {
                 report.disregard(seen.findings());
@@ -34,7 +50,8 @@ final class ChangeOutcome implements Rule<JobFacts> {
                 if (!seen.notRehearsed().isEmpty()) {
                     report.add(
                             FindingType.NOT_REHEARSED,
-                            "Not rehearsed: " + String.join(", ", seen.notRehearsed()) + ".");
+                            "Not rehearsed: " + String.join(", ", seen.notRehearsed())
+                                    + ". Rehearse the change without that, and test it in another way.");
                 }
                 report.add(FindingType.RUNBOOK, numbered(seen.steps()));
             } else if (sighting instanceof Sighting.WentBack seen) {

@@ -3,14 +3,18 @@ package io.nonet.trial.internal.rules;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.TemplateAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.TaskEvent;
 import java.time.Duration;
 import java.util.List;
 
-/** No request has failed, although a template has restarted several instances, which only its random delay has kept apart. */
+/** No request has failed, although a template has restarted several instances at once. */
 final class LuckyRestart implements Rule<GroupFacts> {
+    /** By which two clients differ in noticing a change. */
+    private static final Duration MOMENT = Duration.ofSeconds(2);
+
     @Override
     public void check(GroupFacts facts, Report report) {
         if (facts.services.isEmpty() || facts.failedRequests().findAny().isPresent()) {
@@ -21,12 +25,15 @@ final class LuckyRestart implements Rule<GroupFacts> {
                     .of(EventType.TEMPLATE_RESTART)
                     .filter(one -> one.task().equals(task.name()))
                     .toList();
-            String why = "No request failed this time, but some can: a template restarts task " + task.name()
-                    + " in each instance at a random moment of its splay, so all can be down at once. ";
             for (TemplateBlock template : task.templates()) {
-                if (template.changeMode().equals("restart") && areWithin(template.longestDelay(), restarts)) {
-                    TemplateAdvice.withoutRestart(facts.group, task, template, why)
-                            .ifPresent(report::advise);
+                if (template.changeMode().equals("restart")
+                        && areWithin(template.longestDelay().plus(MOMENT), restarts)) {
+                    report.add(
+                            FindingType.LUCKY_RESTART,
+                            task.origin(),
+                            "No request failed this time, but some can: a template restarts task " + task.name()
+                                    + " in all instances at once. Give it another change_mode.");
+                    TemplateAdvice.withoutRestart(facts.group, task, template).ifPresent(report::advise);
                 }
             }
         }

@@ -1,17 +1,27 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.Symptoms;
 
-/** No request has failed, although instances have stopped without a delay. */
+/** No request has failed, although instances have stopped without a delay, and Nonet's clients could not keep their addresses. */
 final class LuckyStop implements Rule.OfSettings<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
-        if (facts.failedRequests().findAny().isEmpty() && Symptoms.of(facts).couldHandOver()) {
-            String why = "No request failed this time, but some can: for a moment callers still use the address of an"
-                    + " instance that has stopped. Keep tasks running until all callers know that.";
-            ShutdownDelay.whereLacking(facts.group, facts.probes(), why).ifPresent(report::advise);
+        boolean wasForced = facts.services.stream().anyMatch(service -> service.traffic.keepsStaleAddresses());
+        if (!wasForced
+                && facts.failedRequests().findAny().isEmpty()
+                && Symptoms.of(facts).couldHandOver()) {
+            String why = "Keep tasks running until all callers know that they stop.";
+            ShutdownDelay.whereLacking(facts.group, facts.probes(), why).ifPresent(advice -> {
+                report.add(
+                        FindingType.LUCKY_STOP,
+                        "No request to " + facts.group
+                                + " failed this time, but some can: for a moment callers still use the address of an"
+                                + " instance that has stopped. Give it a shutdown_delay.");
+                report.advise(advice);
+            });
         }
     }
 }

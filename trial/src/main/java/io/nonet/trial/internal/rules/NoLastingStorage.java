@@ -2,6 +2,7 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.DATA_STAYS;
 
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.DataAdvice;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
@@ -17,7 +18,8 @@ final class NoLastingStorage implements Rule<GroupFacts> {
         boolean wasStopped = facts.impact.stopsInstances();
         if (data.evidence(false) == GroupData.Evidence.NONE) {
             add(
-                    DataAdvice.of(facts.group, data.files, wasStopped).withHostNames(data.files, facts.seen.disks()),
+                    DataAdvice.of(facts.group, facts.seen.disks(), data.files, wasStopped)
+                            .withHostNames(data.files, facts.seen.disks()),
                     report);
         }
         data.writes().filter(one -> one.lost() > 0 && !one.looksLikeACache()).forEach(writes -> {
@@ -34,6 +36,7 @@ final class NoLastingStorage implements Rule<GroupFacts> {
 
     private static void add(DataAdvice found, Report report) {
         found.advice.forEach(report::advise);
+        found.wrongMounts.forEach((block, text) -> report.add(FindingType.WRONG_MOUNT, block, text));
         found.obstacles.forEach(text -> report.add(DATA_STAYS, text));
     }
 }

@@ -9,8 +9,12 @@ final class NoWrites implements Rule<ServiceFacts> {
     public void check(ServiceFacts service, Report report) {
         service.traffic.noWrites().ifPresent(why -> {
             String text = "Service " + service.probe.service() + " got no writes: " + why + ".";
-            report.add(FindingType.NO_WRITES, text);
-            if (!service.probe.isRequest() && service.round.check.isEmpty()) {
+            if (service.round.check.isPresent()) {
+                report.add(FindingType.NOT_COVERED, text);
+                return;
+            }
+            report.add(FindingType.NO_WRITES, text + " Test its data with --check, or do without by --no-writes.");
+            if (!service.probe.isRequest()) {
                 String doubt = " TCP connections do not show that such a server works."
                         + " Test it with --check, or say with --no-writes that they are enough.";
                 report.add(FindingType.NOT_SHOWN, text + doubt);

@@ -5,11 +5,14 @@ import static io.nonet.observe.internal.FindingType.NOT_CHECKED;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.ServiceProbe;
 
-/** No yes for a job of which nothing was asked. */
+/** No yes for a job of which nothing was asked, unless the user has asked about the service of another. */
 final class NotChecked implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {
-        if (job.wasAsked()) {
+        boolean isLeftOut = job.round.record.service().isPresent()
+                && !job.round.record.traffic().isEmpty()
+                && job.groups.stream().flatMap(one -> one.serviceNames.stream()).noneMatch(job.round.record::isAimedAt);
+        if (job.wasAsked() || isLeftOut) {
             return;
         }
         boolean hasService = job.groups.stream()
@@ -19,7 +22,7 @@ final class NotChecked implements Rule<JobFacts> {
                 + " Test that with " + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "")
                 + "--check COMMAND.";
         report.leaveOpen(NOT_CHECKED, text);
-        // Beside other jobs, interrupted work forbids the yes that their answers would give.
+        // Beside other jobs, the reason should name the group whose work nobody has looked at.
         if (job.round.record.jobs().size() == 1) {
             report.supersedes(WorkNotChecked.class);
         }

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.rules;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.AdviceKind;
 import io.nonet.observe.internal.FindingType;
@@ -169,6 +170,13 @@ public final class Report {
     /** Whether the job has failed. */
     boolean hasFailed() {
         return Findings.anyFailure(ofJob().findings());
+    }
+
+    /** Whether a rule has named a sign of data in this group that was not followed. */
+    boolean hasGapOfData(Group group) {
+        return ofJob().findings().stream()
+                .filter(Findings::isGapOfData)
+                .anyMatch(gap -> gap.subject().flatMap(Subject::group).equals(Optional.of(group.name())));
     }
 
     boolean hasCause() {

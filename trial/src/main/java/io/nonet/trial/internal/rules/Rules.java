@@ -6,6 +6,7 @@ import static io.nonet.trial.internal.rules.Rule.when;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.Downtime;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
@@ -157,7 +158,8 @@ public final class Rules {
             FAILURES,
             eachGroup(all(
                     ifFailed(CAUSES),
-                    unlessFailed(all(new UnprovenRecovery(), new YoungAllocation(), new SpareClient())),
+                    unlessFailed(
+                            all(new UnprovenData(), new YoungAllocation(), new PollingBalancer(), new SpareClient())),
                     when((group, report) -> !group.job.isBatch(), ADVICE),
                     each(Downtime::of, all(new DowntimeParts(), new LongTimers())))),
             when((job, report) -> !report.isExplained(), eachGroup(all(new OnlyInstance(), new LastEvent()))),
@@ -168,7 +170,11 @@ public final class Rules {
             ifFailed(new ClusterTrouble()),
             ifFailed(all(new SingleDowntime(), eachGroup(new NoSecondInstance()))),
             ifPassing(new MissingService()),
-            ifPassing(all(new WorkNotChecked(), new NotChecked())));
+            ifPassing(all(new WorkNotChecked(), new NotChecked())),
+            ifPassing(eachGroup(new UnansweredService())),
+            when(
+                    (job, report) -> job.record.substitutes().standIns(),
+                    (job, report) -> report.add(FindingType.STAND_INS, "Stand-ins ran in place of the tasks.")));
 
     private Rules() {}
 

@@ -38,7 +38,7 @@ final class TemplateRestart implements Rule<TaskFacts> {
         Consumer<String> found = text -> report.add(FindingType.TEMPLATE_RESTART, task.origin(), text);
         found.accept("A template restarted task %s in %s of %s, since its text had changed. Nomad does that in all"
                         .formatted(task.name(), Phrases.count(instances, "instance"), group)
-                + " instances at once, apart from the template's splay, and callers still see them as healthy.");
+                + " instances within the template's splay, so all can be down at once.");
         for (TemplateBlock template : task.templates().stream()
                 .filter(one -> one.changeMode().equals("restart"))
                 .toList()) {
@@ -60,7 +60,7 @@ final class TemplateRestart implements Rule<TaskFacts> {
                         subject
                                 + " puts the address of a service into the environment, so the task restarts whenever that service is down or moves.");
             }
-            Optional<Advice> advice = TemplateAdvice.withoutRestart(group, task, template, "");
+            Optional<Advice> advice = TemplateAdvice.withoutRestart(group, task, template);
             advice.ifPresent(report::advise);
             if (advice.isEmpty()
                     && UnseenChanges.isMountedAlone(task, template)

@@ -2,9 +2,11 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.UNMOUNTED_VOLUME;
 
+import io.nonet.trial.internal.advice.IdleVolume;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
+import java.util.Optional;
 
 /** An image declares a volume that the job does not mount, and nothing else tells of its data. */
 final class UnmountedVolume implements Rule<GroupFacts> {
@@ -12,11 +14,16 @@ final class UnmountedVolume implements Rule<GroupFacts> {
     public void check(GroupFacts facts, Report report) {
         GroupData data = facts.data;
         boolean isOpen = data.isKept().isEmpty() && data.files.data().isEmpty();
-        if (data.mayHaveState() && isOpen && !data.unnamedVolumes.isEmpty()) {
+        if (facts.mayHaveLostData() && data.mayHaveState() && isOpen && !data.unnamedVolumes.isEmpty()) {
             String text = "An image of " + facts.group + " declares a volume at " + Phrases.some(data.unnamedVolumes)
-                    + ", and the job mounts nothing there. Each new container starts without what the last one kept in"
-                    + " it. Mount a volume, or mark the data as disposable with --cache.";
-            report.add(UNMOUNTED_VOLUME, text);
+                    + ", and the job mounts nothing there. Each new container starts without what the last one kept in it. ";
+            Optional<IdleVolume> idle =
+                    IdleVolume.in(facts.group, facts.seen.disks()).stream().findFirst();
+            report.add(
+                    UNMOUNTED_VOLUME,
+                    idle.map(IdleVolume::origin).orElse(facts.origin()),
+                    text + idle.map(own -> own.words() + ". Mount it there").orElse("Mount a volume")
+                            + ", or mark the data as disposable with --cache.");
         }
     }
 }

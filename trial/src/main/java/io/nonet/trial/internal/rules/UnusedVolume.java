@@ -3,7 +3,6 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.EMPTY_VOLUME;
 import static io.nonet.observe.internal.FindingType.UNUSED_VOLUME;
 
-import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.EmptyVolumes;
@@ -14,7 +13,7 @@ import io.nonet.trial.internal.round.Phrases;
 final class UnusedVolume implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
-        if (facts.round.checkPassed() || facts.job.substitutes().standIns() || !facts.events.have(EventType.STARTED)) {
+        if (!facts.mayHaveLostData()) {
             return;
         }
         for (EmptyVolumes empty : facts.data.unexplainedVolumes()) {
@@ -31,7 +30,11 @@ final class UnusedVolume implements Rule<GroupFacts> {
                         "The volume at " + Phrases.some(empty.paths()) + " of task " + empty.task()
                                 + " is local to each client, and Nomad moved the group to another. Tie it to one client with a constraint. If your clients share that path, say so with --volume-on NAME=shared.");
             } else {
-                report.add(EMPTY_VOLUME, task, text + ", so nothing shows that its data would be kept.");
+                report.add(
+                        EMPTY_VOLUME,
+                        task,
+                        text
+                                + ", so nothing shows that its data would be kept. Test that with --records or --check, or name what it need not keep with --cache.");
             }
         }
     }

@@ -11,9 +11,12 @@ final class WritesAtStop implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
         GroupData data = facts.data;
-        if (data.mayHaveState() && !data.atStop.isEmpty() && !data.isKept().orElse(false)) {
+        if (facts.mayHaveLostData()
+                && data.mayHaveState()
+                && !data.atStop.isEmpty()
+                && !data.isKept().orElse(false)) {
             String text = "When it is told to stop, " + facts.group + " writes " + Phrases.some(data.atStop)
-                    + ". That suggests state in memory, which a crash loses and a second instance does not share.";
+                    + ". That suggests state in memory, which a crash loses and a second instance does not share. Test that with --records or --check, or name what it need not keep with --cache.";
             report.add(WRITES_AT_STOP, text);
         }
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class YoungAllocation implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
-        stillInGrace(facts).findFirst().ifPresent(check -> {
+        stillInGrace(facts).filter(facts.group::outrunsARestart).findFirst().ifPresent(check -> {
             String text = "The job might fail this later, when its allocation is older. " + grace(facts, check);
             report.add(YOUNG_ALLOCATION, check.origin(), text);
         });

@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.junit.Story;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.Notes;
 
 /** Runs what follows a verdict. Whatever goes wrong in it says nothing about the jobs, and leaves their results as they are. */
 final class CleanUp {
@@ -11,12 +13,12 @@ final class CleanUp {
      *
      * @param what in words that follow "Nonet could not"
      */
-    static boolean run(Story story, String what, Runnable action) {
+    static boolean run(Timeline timeline, String what, Runnable action) {
         try {
             action.run();
             return true;
         } catch (RuntimeException | AssertionError e) {
-            story.warn("Nonet could not " + what + ": " + Story.reason(e));
+            Notes.incident(timeline, "Nonet could not " + what + ": " + Story.reason(e));
             return false;
         }
     }

@@ -10,6 +10,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
@@ -96,10 +97,12 @@ final class ClusterTrial {
                 return Optional.of(new Ending(Verdict.FAILED, refused.get().reason(), FindingType.CANNOT_RUN));
             }
             parsed.jobs().forEach(job -> job.requireArtifactsUsed(parsed.jobs()));
-            List<AdaptedJob> old = OldVersions.of(parsed.jobs(), parsed.old()).stream()
+            UnaryOperator<List<AdaptedJob>> withoutLuck =
+                    some -> request.onlyStarts() ? some : Splays.removed(some, parsed.ofAllVersions());
+            List<AdaptedJob> old = withoutLuck.apply(OldVersions.of(parsed.jobs(), parsed.old()).stream()
                     .filter(job -> !job.model().isBatch())
-                    .toList();
-            List<AdaptedJob> read = running(parsed);
+                    .toList());
+            List<AdaptedJob> read = withoutLuck.apply(running(parsed));
             request.requireCachesIn(read);
             rehearsal = request.change().map(change -> new Rehearsal(cluster, change, parsed.jobs()));
             TrialJobs jobs = TrialJobs.plan(cluster, read);
@@ -122,7 +125,8 @@ final class ClusterTrial {
                     ? TrialPlan.ofUnchanged(own, cluster.topology(), jobs.groups())
                     : TrialPlan.of(own, cluster.topology(), jobs.groups());
             plan.lacks()
-                    .ifPresent(lacks -> story.warn("Left out, since the cluster has too few nodes: " + lacks + "."));
+                    .ifPresent(lacks -> Notes.notCovered(
+                            cluster.timeline(), "Left out, since the cluster has too few nodes: " + lacks + "."));
             plan.skips().stream()
                     .filter(skip -> agenda.take(skip.disturbance()))
                     .forEach(skip -> log.skip(jobs, skip));
@@ -130,7 +134,7 @@ final class ClusterTrial {
                 return Optional.empty();
             }
             errors.missingServices.addAll(jobs.missingServices(jobs.groups()));
-            errors.missingServices.forEach(story::warn);
+            errors.missingServices.forEach(text -> Notes.notCovered(cluster.timeline(), text));
             Optional<Ending> ending;
             RepeatedWork changes = new NomadChanges(cluster).watch();
             try {
@@ -148,7 +152,7 @@ final class ClusterTrial {
             } catch (RuntimeException | AssertionError e) {
                 ending = Optional.of(errors.notTheJobsFault(e));
             } finally {
-                CleanUp.run(story, "stop watching the allocations", changes::close);
+                CleanUp.run(cluster.timeline(), "stop watching the allocations", changes::close);
             }
             return log.afterControl(jobs, ending);
         } catch (RuntimeException | AssertionError e) {
@@ -180,7 +184,8 @@ final class ClusterTrial {
                 parsed.jobs().stream().filter(job -> !running.contains(job)).toList();
         for (AdaptedJob job : batch) {
             String name = job.file().name();
-            story.warn(name + " is left out: its job ends by itself. Try it without the others.");
+            Notes.notCovered(
+                    cluster.timeline(), name + " is left out: its job ends by itself. Try it without the others.");
             if (!request.foundInFolder().contains(name)) {
                 agenda.notDone(
                         FindingType.INCONCLUSIVE,

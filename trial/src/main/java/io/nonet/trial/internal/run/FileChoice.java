@@ -42,7 +42,7 @@ public final class FileChoice {
         return reasons;
     }
 
-    /** For "Not checked": each that is not among these, with the option that tries it. */
+    /** For "Out of scope": each that is not among these, with the option that tries it. */
     Map<Disturbance, String> leftOutBy(Collection<Disturbance> chosen) {
         Map<Disturbance, String> lines = new EnumMap<>(Disturbance.class);
         occasions.forEach((one, occasion) -> lines.put(

@@ -4,6 +4,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -80,19 +81,16 @@ final class JobsUnderLoad {
             try {
                 probes = clients.awaitMesh(chosen, waits, request.limits().requestTimeout());
             } finally {
-                CleanUp.run(story, "stop the requests", clients::close);
+                CleanUp.run(cluster.timeline(), "stop the requests", clients::close);
             }
         }
         if (request.onlyStarts()) {
             String healthy = jobs.all.stream()
                     .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
                     .collect(Collectors.joining(" "));
-            String deadEnds = DeadEnd.in(jobs).stream()
-                    .map(DeadEnd::words)
-                    .map("\nBut a service cannot be reached. "::concat)
-                    .collect(Collectors.joining());
+            DeadEnd.in(jobs).forEach(end -> Notes.add(cluster.timeline(), FindingType.UNANSWERED_SERVICE, end.words()));
             return Optional.of(
-                    new Ending(Verdict.PASSED, cluster.timeline().redaction().apply(healthy + deadEnds)));
+                    new Ending(Verdict.PASSED, cluster.timeline().redaction().apply(healthy)));
         }
         Optional<Ending> tooShort = ShortWork.of(jobs, cluster.timeline().redaction());
         if (tooShort.isPresent()) {
@@ -102,14 +100,15 @@ final class JobsUnderLoad {
         Clients clients = new Clients(cluster, jobs, disturbed);
         try {
 
-            Disks disks = new Disks(cluster, jobs, request.looksAtFiles() && !jobs.areBatchJobs());
+            Disks disks = new Disks(cluster, jobs, !jobs.areBatchJobs());
             Duration timeout = request.limits().requestTimeout();
             List<ServiceProbe> routed = request.through().isPresent()
                     ? clients.through(request.through().get(), probes, timeout)
                     : probes;
             Limits limits = request.limits()
                     .withRequestTimeout(clients.start(
-                            clients.withTaggedRequests(routed, timeout),
+                            clients.withTaggedRequests(
+                                    routed, timeout, request.check().isPresent()),
                             request.hasRequestTimeout() ? Optional.of(timeout) : Optional.empty()));
             clients.pastTheBalancer()
                     .forEach(service -> agenda.notDone(
@@ -147,7 +146,7 @@ final class JobsUnderLoad {
             log.refused.look();
             disturb.accept(new Rounds(request, setup, place, log, errors));
         } finally {
-            CleanUp.run(story, "stop the requests", clients::close);
+            CleanUp.run(cluster.timeline(), "stop the requests", clients::close);
         }
         return Optional.empty();
     }
@@ -163,7 +162,7 @@ final class JobsUnderLoad {
                     .map(words -> Findings.excuse(words, failure.problem()))
                     .orElse(failure.problem());
             List<String> denied = new Mesh(cluster, jobs).denied();
-            denied.forEach(story::warn);
+            denied.forEach(text -> Notes.incident(cluster.timeline(), text));
             String whole = errors.withMissingServices(reason)
                     + denied.stream().map("\n"::concat).collect(Collectors.joining());
             if (hadTrouble) {
@@ -195,13 +194,15 @@ final class JobsUnderLoad {
             if (request.check().isEmpty() && deadEnd.isFatal(setup.requestsSince(0))) {
                 return Optional.of(deadEnd.ending(cluster.timeline().redaction()));
             }
-            story.warn(deadEnd.words());
+            Notes.incident(cluster.timeline(), deadEnd.words());
         }
         for (Requests requests : silent.get()) {
             setup.clients().stop(requests.probe());
-            story.warn("Service " + requests.probe().service()
-                    + " is judged only by its health, since it never answered Nonet. "
-                    + requests.notWorking().orElse("") + ".");
+            Notes.incident(
+                    cluster.timeline(),
+                    "Service " + requests.probe().service()
+                            + " is judged only by its health, since it never answered Nonet. "
+                            + requests.notWorking().orElse("") + ".");
         }
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.jobs.AppArmorProfiles;
@@ -44,10 +45,10 @@ record ReleaseTrial(Cluster cluster, Agenda agenda, JobsUnderLoad load) {
         chosen.forEach(probe -> probe.alsoFor(ofOld).ifPresent(ofBoth -> {
             probes.add(ofBoth);
             if (!ofBoth.call().equals(probe.call())) {
-                new Story(cluster.timeline())
-                        .warn(
-                                "The two versions check service " + probe.service()
-                                        + " differently, so Nonet only connects to it during the release. Name a request that both answer with --request.");
+                Notes.notCovered(
+                        cluster.timeline(),
+                        "The two versions check service " + probe.service()
+                                + " differently, so Nonet only connects to it during the release. Name a request that both answer with --request.");
             }
         }));
         return probes;

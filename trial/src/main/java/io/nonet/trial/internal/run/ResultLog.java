@@ -8,6 +8,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
@@ -89,7 +90,7 @@ final class ResultLog {
     /** Takes the verdicts that were made of a record. */
     void add(List<Disturbance> round, RoundRecord record, List<JobTried> verdicts) {
         if (reasonToRepeat(verdicts).isEmpty()) {
-            agenda.differences.addRound(round, record, verdicts);
+            agenda.differences.addRound(record, verdicts);
         }
         add(round, verdicts, one -> RoundJudge.mayFail(record, one));
     }
@@ -153,7 +154,9 @@ final class ResultLog {
 
     /** Keeps an attempt in the report that gets no result of its own. */
     void keepAttempt(Disturbance disturbance, String reason) {
-        story.warn("An attempt at " + disturbance.label() + " was inconclusive, and does not count. " + reason);
+        Notes.incident(
+                place.timeline(),
+                "An attempt at " + disturbance.label() + " was inconclusive, and does not count. " + reason);
     }
 
     /** Takes a round that broke off after it had seen safety violations. The jobs without any get its ending. */
@@ -299,7 +302,7 @@ final class ResultLog {
         results.add(withoutSecrets);
         withoutSecrets.findings().stream()
                 .filter(FindingType.DUPLICATE_NAME::matches)
-                .forEach(finding -> story.warn(finding.text()));
+                .forEach(finding -> Notes.incident(place.timeline(), finding.text()));
     }
 
     /** The same result, which says that it does not cover the skipped disturbances. */

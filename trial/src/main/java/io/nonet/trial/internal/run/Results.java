@@ -4,14 +4,21 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
+import io.nonet.trial.internal.round.Findings;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes one result of those of all disturbances and jobs. */
 final class Results {
@@ -22,32 +29,65 @@ final class Results {
      *
      * @param endings why clusters ended early
      * @param notDone each thing that was asked for, and has no result
+     * @param notes those of the clusters' timelines
      */
     static TrialResult of(
             List<JobTried> results,
             List<Ending> endings,
             List<Finding> notDone,
-            List<String> warnings,
+            List<Finding> notes,
             Substitutes substitutes) {
         List<String> order =
                 Arrays.stream(Disturbance.values()).map(Disturbance::label).toList();
         List<JobTried> sorted = results.stream()
                 .sorted(Comparator.comparingInt(one -> order.indexOf(one.disturbance())))
                 .toList();
-        Ending overall = overall(sorted, endings, notDone.isEmpty());
-        String rest = notDone.stream().map(one -> "\n" + one.text()).collect(Collectors.joining());
+        List<Finding> gaps = gaps(sorted, notes, substitutes);
+        Ending overall = overall(sorted, endings, notDone.isEmpty() && gaps.isEmpty());
         boolean hasEnded = overall.verdict() != Verdict.PASSED
                 && failed(sorted).isEmpty()
                 && (!endings.isEmpty() || sorted.isEmpty());
+        String rest = Stream.concat(notDone.stream(), gaps.stream().filter(any -> overall.verdict() == Verdict.PASSED))
+                .map(one -> "\n" + one.text())
+                .collect(Collectors.joining());
         TrialResult result = new TrialResult(
-                overall.verdict() == Verdict.PASSED && !notDone.isEmpty() ? Verdict.INCONCLUSIVE : overall.verdict(),
+                overall.verdict(),
                 overall.reason() + rest + (substitutes.standIns() ? "\nStand-ins ran in place of the tasks." : ""),
                 sorted,
-                warnings.stream().distinct().toList(),
+                notes.stream()
+                        .filter(note -> !gaps.contains(note))
+                        .map(Finding::text)
+                        .distinct()
+                        .toList(),
                 substitutes,
                 // What was not done follows from an early end.
-                hasEnded ? List.of(overall.type().finding(overall.reason() + rest)) : notDone);
+                hasEnded
+                        ? List.of(overall.type().finding(overall.reason() + rest))
+                        : Stream.concat(notDone.stream(), gaps.stream()).toList());
         return Diagnoser.complete(result, overall.problems());
+    }
+
+    /** Each once, however many disturbances have it. Data that was seen to be lost is no gap. */
+    private static List<Finding> gaps(List<JobTried> results, List<Finding> notes, Substitutes substitutes) {
+        List<Finding> found =
+                results.stream().flatMap(one -> one.findings().stream()).toList();
+        Map<List<?>, Finding> gaps = new LinkedHashMap<>();
+        Stream.of(found, notes, substitutes.gaps())
+                .flatMap(List::stream)
+                .filter(one -> FindingType.gravityOf(one) == Gravity.GAP)
+                // Jobs are measured before the cluster gets any help.
+                .filter(gap -> !FindingType.NEEDED_HELP.matches(gap))
+                .filter(gap -> !Findings.isGapOfData(gap) || found.stream().noneMatch(other -> isLossIn(gap, other)))
+                .forEach(gap -> gaps.putIfAbsent(
+                        List.of(gap.id(), gap.subject().isPresent() ? gap.subject() : gap.text()), gap));
+        return List.copyOf(gaps.values());
+    }
+
+    private static boolean isLossIn(Finding gap, Finding other) {
+        Function<Finding, Optional<List<?>>> group =
+                one -> one.subject().map(subject -> List.of(subject.job(), subject.group()));
+        return FindingType.gravityOf(other) == Gravity.LOSS
+                && group.apply(other).equals(group.apply(gap));
     }
 
     private static List<JobTried> failed(List<JobTried> results) {
@@ -56,10 +96,8 @@ final class Results {
 
     static Ending overall(List<JobTried> results, List<Ending> endings, boolean isAllDone) {
         List<JobTried> failed = failed(results);
-        List<JobTried> unknown = results.stream()
-                .filter(one -> one.verdict() != Verdict.PASSED
-                        && (!one.cameBackUnchecked() || FindingType.WORK_NOT_CHECKED.isIn(one)))
-                .toList();
+        List<JobTried> unknown =
+                results.stream().filter(one -> one.verdict() != Verdict.PASSED).toList();
         if (!failed.isEmpty()) {
             return new Ending(Verdict.FAILED, "The job did not survive:" + listed(failed));
         }
@@ -78,14 +116,13 @@ final class Results {
         if (!unknown.isEmpty() && !results.stream().allMatch(JobTried::cameBackUnchecked)) {
             return new Ending(Verdict.INCONCLUSIVE, "It is not known whether the job survives:" + listed(unknown));
         }
-        // Jobs are judged together: one that nobody asked may serve one that was asked.
         return results.stream().allMatch(JobTried::cameBackUnchecked)
                 ? new Ending(Verdict.INCONCLUSIVE, results.get(0).reason())
                 : new Ending(
                         Verdict.PASSED,
                         isAllDone
                                 ? "The job survived every disturbance."
-                                : "The job survived what was tried, but not all that was asked for was done.");
+                                : "The job survived what was tried, but not all was shown.");
     }
 
     private static String listed(List<JobTried> results) {

@@ -15,6 +15,7 @@ import io.nonet.trial.internal.facts.Tolerance;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.jobs.WorkLaunch;
 import io.nonet.trial.internal.observe.CheckRuns;
 import io.nonet.trial.internal.observe.ClusterWatch;
@@ -93,6 +94,12 @@ final class Round {
     /** @throws InconclusiveException if requests or the user's check fail before the disturbance */
     void prepare() {
         setup.disturbed().clear();
+        if ((impact.kind() == Kind.CRASH || impact.kind() == Kind.OUTAGE) && !impact.has(Trait.TAKES_CLIENT_AWAY)) {
+            new Waits(cluster.timeline())
+                    .hold(
+                            "the grace of each check_restart is over",
+                            Graces.left(jobs, cluster.timeline().instant()));
+        }
         setup.clients().prepareFor(impact);
         Map<ServiceProbe, String> failing = setup.awaitRequests("requests succeed", CheckRuns.WARM_UP, now());
         if (!failing.isEmpty()) {
@@ -170,7 +177,8 @@ final class Round {
                                     stage.notes.badReleases(job),
                                     stage.notes.phases(job)))
                             .toList(),
-                    watch.timeZero());
+                    watch.timeZero(),
+                    setup.service());
         }
     }
 

@@ -6,6 +6,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Polling;
@@ -90,7 +91,7 @@ final class Rounds {
                 run(round);
             }
         } finally {
-            CleanUp.run(story, "restore the clients' timers", timers::close);
+            CleanUp.run(cluster.timeline(), "restore the clients' timers", timers::close);
         }
     }
 
@@ -224,7 +225,10 @@ final class Rounds {
     private Optional<Played> playAndUndo(Disturbance disturbance, Round round, Consumer<Ending> inVain) {
         Optional<Played> played = play(round, inVain);
         boolean changedValues = round.hasChangedValues();
-        areBack &= CleanUp.run(story, "restore the values that " + disturbance.label() + " has changed", round::undo)
+        areBack &= CleanUp.run(
+                        cluster.timeline(),
+                        "restore the values that " + disturbance.label() + " has changed",
+                        round::undo)
                 && !changedValues;
         return played;
     }
@@ -254,9 +258,12 @@ final class Rounds {
                 .flatMap(shared -> shared.verdicts().stream())
                 .filter(shared -> shared.verdict() == Verdict.FAILED
                         && disturbances.stream().allMatch(log::isSurvived))
-                .forEach(shared -> story.warn("Job "
-                        + shared.details().orElseThrow().job() + " survived each of "
-                        + shared.disturbance().replace(",", ", ") + ", but not all at once: " + shared.reason()));
+                .forEach(shared -> Notes.notCovered(
+                        cluster.timeline(),
+                        "Job "
+                                + shared.details().orElseThrow().job() + " survived each of "
+                                + shared.disturbance().replace(",", ", ") + ", but not all at once: "
+                                + shared.reason()));
     }
 
     /** Once one has explained the shared round, the others share theirs again. */
@@ -358,7 +365,7 @@ final class Rounds {
             }
             return Optional.empty();
         } finally {
-            areBack &= CleanUp.run(story, "help the cluster to get ready", round::help);
+            areBack &= CleanUp.run(cluster.timeline(), "help the cluster to get ready", round::help);
         }
     }
 

@@ -3,12 +3,12 @@ package io.nonet.trial.internal.run;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.junit.Story;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -168,7 +168,7 @@ final class StartInquiry implements TrialJobs.StartObserver {
         if (unreportedEnd().isPresent()) {
             new Waits(timeline)
                     .until("Nomad has noticed the tasks that have ended", TO_REPORT, this::unreportedEnd)
-                    .ifPresent(words -> new Story(timeline).warn(Phrases.sentence(words)));
+                    .ifPresent(words -> Notes.incident(timeline, Phrases.sentence(words)));
         }
     }
 

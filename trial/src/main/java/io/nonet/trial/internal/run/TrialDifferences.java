@@ -6,32 +6,16 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Claim;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the differences from a stock install that bear on a trial's result, if its clusters have them. Thread-safe. */
+/** Finds the differences from a stock install by which a trial's clusters provide what its jobs call for. Each is a premise. Thread-safe. */
 final class TrialDifferences {
-    private static final Set<Disturbance> CONSUL_ELECTIONS = Set.of(
-            Disturbance.LOST_CONSUL_LEADER,
-            Disturbance.ISOLATED_CONSUL_LEADER,
-            Disturbance.FULL_DISK,
-            Disturbance.LOST_CONSUL,
-            Disturbance.POWER_OUTAGE);
-
-    private static final Set<Disturbance> POWER_CUTS = Set.of(
-            Disturbance.LOST_CLIENT,
-            Disturbance.REBOOTED_CLIENT,
-            Disturbance.LOST_DATACENTER,
-            Disturbance.POWER_OUTAGE);
-
     private final Set<KnownDifference> ofAnyResult = EnumSet.noneOf(KnownDifference.class);
     private final Set<KnownDifference> ofAPass = EnumSet.noneOf(KnownDifference.class);
 
@@ -46,20 +30,12 @@ final class TrialDifferences {
     }
 
     /** @param results one for each job of the round, in their order */
-    synchronized void addRound(List<Disturbance> disturbances, RoundRecord round, List<JobTried> results) {
+    synchronized void addRound(RoundRecord round, List<JobTried> results) {
         for (int i = 0; i < results.size(); i++) {
             JobTried result = results.get(i);
             List<GroupRecord> groups = round.jobs().get(i).groups();
-            if (disturbances.stream().anyMatch(CONSUL_ELECTIONS::contains)
-                    && groups.stream().anyMatch(seen -> seen.group().usesConsul())) {
-                (result.verdict() == Verdict.FAILED ? ofAnyResult : ofAPass).add(KnownDifference.CONSUL_MULTIPLIER);
-            }
             if (groups.stream().anyMatch(seen -> hadOutage(round, seen, result) && neededImageElsewhere(seen))) {
                 ofAnyResult.add(KnownDifference.IMAGE_PULL);
-            }
-            if (disturbances.stream().anyMatch(POWER_CUTS::contains)
-                    && keptData(result.details().orElseThrow())) {
-                ofAnyResult.add(KnownDifference.UNSYNCED_WRITES);
             }
         }
     }
@@ -82,13 +58,6 @@ final class TrialDifferences {
     private static boolean neededImageElsewhere(GroupRecord seen) {
         return uses(seen.group().block().tasks(), "docker")
                 && !GroupRecord.clients(seen.before()).containsAll(GroupRecord.clients(seen.seen()));
-    }
-
-    private static boolean keptData(Details details) {
-        return details.singles().stream().anyMatch(single -> single.withData().orElse(false))
-                || details.claims().stream()
-                        .anyMatch(claim -> claim.id().equals(Claim.KEEPS_DATA)
-                                && claim.state().equals(Claim.SHOWN));
     }
 
     private static boolean uses(List<TaskBlock> tasks, String driver) {

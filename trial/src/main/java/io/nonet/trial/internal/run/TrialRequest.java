@@ -36,7 +36,6 @@ import java.util.stream.Stream;
  * @param foundInFolder the names of the files that nobody has named. A batch job among them is left out without harm to the verdict
  * @param hasRequestTimeout whether the user has set that limit; else a slow service may get a longer one
  * @param secrets texts that the run hides besides the values of its jobs
- * @param looksAtFiles whether data that is left behind counts against a job
  * @param writes whether databases and brokers get numbered records
  * @param change of the agents, if the trial is its rehearsal
  */
@@ -55,7 +54,6 @@ public record TrialRequest(
         Hidden<List<String>> secrets,
         long seed,
         boolean hasControl,
-        boolean looksAtFiles,
         boolean writes,
         Optional<PlannedChange> change) {
     public TrialRequest {
@@ -84,7 +82,6 @@ public record TrialRequest(
                 secrets,
                 seed,
                 hasControl,
-                looksAtFiles,
                 writes,
                 change);
     }
@@ -107,7 +104,6 @@ public record TrialRequest(
                 secrets,
                 seed,
                 false,
-                looksAtFiles,
                 writes,
                 Optional.of(planned));
     }
@@ -225,7 +221,6 @@ public record TrialRequest(
         private List<String> secrets = List.of();
         private long seed;
         private boolean hasControl = true;
-        private boolean looksAtFiles = true;
         private boolean retries;
         private boolean recovery;
         private boolean writes = true;
@@ -294,11 +289,6 @@ public record TrialRequest(
             return this;
         }
 
-        public Builder looksAtFiles(boolean value) {
-            looksAtFiles = value;
-            return this;
-        }
-
         public Builder writes(boolean value) {
             writes = value;
             return this;
@@ -354,7 +344,6 @@ public record TrialRequest(
                     Hidden.of(secrets),
                     seed,
                     hasControl,
-                    looksAtFiles,
                     writes,
                     Optional.empty());
         }

@@ -10,10 +10,10 @@ import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.RoundRecorded;
-import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
@@ -120,8 +120,9 @@ public final class TrialRun {
         }
         parts.forEach(part -> part.ending()
                 .filter(early -> early.verdict() != Verdict.FAILED)
-                .ifPresent(early -> new Story(part.timeline())
-                        .warn("One cluster ended early, so another took its disturbances. " + early.reason())));
+                .ifPresent(early -> Notes.incident(
+                        part.timeline(),
+                        "One cluster ended early, so another took its disturbances. " + early.reason())));
         Part last = run.runOne(alone.apply(rest), false);
         // A job that starts only now and then must not pass.
         Stream<Part> unexplained = parts.stream().filter(part -> part.ending()
@@ -194,9 +195,10 @@ public final class TrialRun {
         Timeline first = parts.get(0).timeline();
         Function<Part, Stream<JobTried>> results =
                 part -> part.results().stream().map(one -> ResultLog.notCovering(agenda, one));
-        Function<Part, Stream<String>> warnings = part -> part.timeline().snapshot().values(Step.class).stream()
-                .filter(Step::isWarning)
-                .map(Step::description);
+        List<Finding> notes = parts.stream()
+                .flatMap(part -> Notes.since(part.timeline(), 0).stream())
+                .distinct()
+                .toList();
         TrialResult result = Results.of(
                 parts.stream().flatMap(results).toList(),
                 deciding.stream().flatMap(part -> part.ending().stream()).toList(),
@@ -204,13 +206,15 @@ public final class TrialRun {
                         .map(one -> new Finding(
                                 one.id(), one.kind(), first.redaction().apply(one.text()), one.duration()))
                         .toList(),
-                parts.stream().flatMap(warnings).toList(),
+                notes,
                 parts.get(parts.size() - 1).substitutes());
         parts.stream().skip(1).flatMap(results).forEach(first::record);
         first.record(new Diagnosed(result.diagnosis()));
         agenda.differences.bearingOn(result.verdict()).forEach(difference -> difference.noteOn(first));
-        List<String> known = warnings.apply(parts.get(0)).toList();
-        result.warnings().stream().filter(warning -> !known.contains(warning)).forEach(new Story(first)::warn);
+        List<Finding> known = Notes.since(first, 0);
+        notes.stream()
+                .filter(note -> !known.contains(note))
+                .forEach(note -> Notes.add(first, FindingType.of(note.id()).orElseThrow(), note.text()));
         if (!request.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             first.record(new Check(
                             "the job survived every disturbance that took effect",

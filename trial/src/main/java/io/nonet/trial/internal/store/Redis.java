@@ -167,9 +167,13 @@ final class Redis implements Protocol {
             if (info.contains("cluster_enabled:1")) {
                 throw inCluster();
             }
-            return info.contains("aof_enabled:0")
-                    ? Optional.of(new Weakness("appendonly = no", List.of("--appendonly", "yes")))
-                    : Optional.empty();
+            if (info.contains("aof_enabled:0")) {
+                return Optional.of(
+                        new Weakness("appendonly = no", List.of("--appendonly", "yes", "--appendfsync", "always")));
+            }
+            return setting("appendfsync")
+                    .filter(value -> !value.equals("always"))
+                    .map(value -> new Weakness("appendfsync = " + value, List.of("--appendfsync", "always")));
         }
 
         @Override
@@ -190,11 +194,16 @@ final class Redis implements Protocol {
         }
 
         private boolean savesNothing() {
+            return setting("save").equals(Optional.of(""));
+        }
+
+        /** Empty if the command is switched off. */
+        private Optional<String> setting(String name) {
             try {
-                connection.sendCommand(Command.CONFIG, "GET", "save");
-                return connection.getMultiBulkReply().equals(List.of("save", ""));
+                connection.sendCommand(Command.CONFIG, "GET", name);
+                return connection.getMultiBulkReply().stream().skip(1).findFirst();
             } catch (JedisDataException e) {
-                return false;
+                return Optional.empty();
             }
         }
 

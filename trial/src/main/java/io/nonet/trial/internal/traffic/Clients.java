@@ -8,6 +8,8 @@ import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Polling;
@@ -24,6 +26,7 @@ import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import io.nonet.trial.internal.store.Ledger;
 import java.io.IOException;
@@ -98,6 +101,7 @@ public final class Clients implements AutoCloseable {
     private final Map<ServiceProbe, KeptClients.Connector> connectors = new LinkedHashMap<>();
 
     private Optional<Edge> edge = Optional.empty();
+    private volatile boolean isGraceful;
 
     /** @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit */
     public Clients(Cluster cluster, TrialJobs jobs, Map<String, Long> disturbed) {
@@ -202,8 +206,9 @@ public final class Clients implements AutoCloseable {
         connections.forEach(this::stop);
         stores.find(sent, timeout.plus(cluster.roundTrip().multipliedBy(TRIPS_OF_A_WRITE)));
         connections.stream().filter(probe -> !stores.found.containsKey(probe)).forEach(this::resume);
-        stores.refused.forEach((probe, why) -> new Story(cluster.timeline())
-                .warn("Service " + probe.service() + " gets no writes, and is asked as before: " + why + "."));
+        stores.refused.forEach((probe, why) -> Notes.incident(
+                cluster.timeline(),
+                "Service " + probe.service() + " gets no writes, and is asked as before: " + why + "."));
         stores.found.forEach((asked, store) -> {
             // The check of a member also fails in an election, which its callers expect.
             if (asked.isRequest() && !asked.isChosen() && jobs.instances(asked.service()) > 1) {
@@ -363,7 +368,8 @@ public final class Clients implements AutoCloseable {
 
     /** Begins a round, and sets how often the clients ask in it. */
     public void prepareFor(Impact impact) {
-        throttle.setFullRate(impact.kind() == Kind.GRACEFUL);
+        isGraceful = impact.kind() == Kind.GRACEFUL;
+        throttle.setFullRate(isGraceful || impact.has(Trait.MAKES_UP_VALUES));
     }
 
     /**
@@ -407,15 +413,19 @@ public final class Clients implements AutoCloseable {
                     + "No request goes through " + balancer.label()
                     + ". Name one that needs no login with --request, or leave out --through.");
         }
-        why.forEach(words -> new Story(cluster.timeline()).warn(words + " Nonet asks that service directly."));
+        why.forEach(words -> Notes.incident(cluster.timeline(), words + " Nonet asks that service directly."));
         probes.stream()
                 .filter(probe -> !routed.containsKey(probe) && Edge.isTagged(balancer, probe))
                 .forEach(probe -> pastTheBalancer.add(probe.service()));
         return probes.stream().map(probe -> routed.getOrDefault(probe, probe)).toList();
     }
 
-    /** The probes, with a request in place of mere connections for each service that speaks HTTP by its tags, and answers it. */
-    public List<ServiceProbe> withTaggedRequests(List<ServiceProbe> probes, Duration timeout) {
+    /**
+     * The probes, with a request in place of mere connections for each service that speaks HTTP by its tags, and answers it.
+     *
+     * @param hasCheck whether the user's check shows that the jobs work, whatever they answer here
+     */
+    public List<ServiceProbe> withTaggedRequests(List<ServiceProbe> probes, Duration timeout, boolean hasCheck) {
         Map<ServiceProbe, ServiceProbe> tagged = new LinkedHashMap<>();
         probes.forEach(probe -> TaggedRequest.inPlaceOf(probe).ifPresent(request -> tagged.put(probe, request)));
         if (tagged.isEmpty()) {
@@ -424,11 +434,22 @@ public final class Clients implements AutoCloseable {
         awaitFirstAnswers("the services with tags for HTTP answer", List.copyOf(tagged.values()), timeout)
                 .forEach((request, error) -> {
                     tagged.values().remove(request);
-                    new Story(cluster.timeline())
-                            .warn("Service " + request.service() + " has tags for HTTP, but GET "
+                    Notes.add(
+                            cluster.timeline(),
+                            hasCheck ? FindingType.NOT_COVERED : FindingType.UNANSWERED_SERVICE,
+                            "Service " + request.service() + " has tags for HTTP, but GET "
                                     + request.call().path() + " failed: " + error
                                     + ". Give it a --request that succeeds.");
                 });
+        tagged.replaceAll((probe, guess) -> {
+            ServiceProbe strict = guess.withoutExcuse();
+            return client(strict, timeout)
+                            .request(cluster.timeline().nanos())
+                            .error()
+                            .isEmpty()
+                    ? strict
+                    : guess;
+        });
         return probes.stream().map(probe -> tagged.getOrDefault(probe, probe)).toList();
     }
 
@@ -469,11 +490,13 @@ public final class Clients implements AutoCloseable {
     }
 
     private ProbeClient client(ServiceProbe probe, Duration timeout) {
-
+        boolean stopsTooSoon = jobs.groupsOfAllVersions().stream().anyMatch(group -> group.services().stream()
+                .anyMatch(own -> own.name().equals(probe.service()) && group.stopsTooSoon(own)));
         ProbeClient client = new ProbeClient(
                 probe.call(),
                 dialer(probe),
-                Targets.inTurn(listed(probe)),
+                Targets.inTurn(
+                        new StaleAddresses(listed(probe), () -> isGraceful && stopsTooSoon, cluster.timeline()::nanos)),
                 timeout.plus(travel(probe)),
                 cluster.timeline()::nanos);
         probe.through().ifPresent(client::behind);
@@ -508,8 +531,7 @@ public final class Clients implements AutoCloseable {
                                 .anyMatch(group ->
                                         probe.reaches(group) && !jobs.of(group).isBatch()))
                 .toList();
-        Story story = new Story(cluster.timeline());
-        mesh.notTried(Set.copyOf(inMesh)).forEach(story::warn);
+        mesh.notTried(Set.copyOf(inMesh)).forEach(text -> Notes.notCovered(cluster.timeline(), text));
         Map<ServiceProbe, String> dead = awaitFirstAnswers("the mesh carries Nonet's requests", inMesh, timeout);
         dead.replaceAll(
                 (probe, error) -> "request to service " + probe.service() + " (" + probe.call() + "): " + error);
@@ -524,8 +546,11 @@ public final class Clients implements AutoCloseable {
                             + (denied.isEmpty() ? WHERE_TO_LOOK : String.join("\n", denied)));
                 });
         dead.values()
-                .forEach(what -> story.warn("A sidecar took no " + what
-                        + ". Its own calls get through, and no job calls it, so Nonet asks its port directly."));
+                .forEach(
+                        what -> Notes.notCovered(
+                                cluster.timeline(),
+                                "A sidecar took no " + what
+                                        + ". Its own calls get through, and no job calls it, so Nonet asks its port directly."));
         return probes.stream()
                 .map(probe -> dead.containsKey(probe) ? probe.direct() : probe)
                 .toList();

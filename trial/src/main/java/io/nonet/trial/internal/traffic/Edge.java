@@ -14,6 +14,7 @@ import io.nonet.docker.SideContainer;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.LogLine;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Agent;
@@ -133,7 +134,8 @@ public final class Edge implements AutoCloseable {
     /** The probe as a browser would send it; empty if its service has no route that stays. */
     Optional<ServiceProbe> inFront(ServiceProbe probe) {
         if (EdgeRoute.differsByInstance(ownTags(probe))) {
-            story.warn(
+            Notes.incident(
+                    cluster.timeline(),
                     "The route of service " + probe.service()
                             + " depends on the node or allocation, so it ends with each instance. Nonet asks that service directly.");
             return Optional.empty();
@@ -289,10 +291,12 @@ public final class Edge implements AutoCloseable {
             if (full.endsWith("@file")
                     || settings().noneMatch(tag -> tag.getKey()
                             .startsWith("traefik.http.middlewares." + name.toLowerCase(Locale.ROOT) + "."))) {
-                story.warn("None of these jobs defines Traefik's middleware " + full + ", so it is not tested."
-                        + (full.endsWith("@file") || !hasNomadServices
-                                ? ""
-                                : " Traefik drops a router of a service in Nomad that names it."));
+                Notes.notCovered(
+                        cluster.timeline(),
+                        "None of these jobs defines Traefik's middleware " + full + ", so it is not tested."
+                                + (full.endsWith("@file") || !hasNomadServices
+                                        ? ""
+                                        : " Traefik drops a router of a service in Nomad that names it."));
                 config.withObject("/http/middlewares")
                         .withObjectProperty(name)
                         .withObject("/headers/customRequestHeaders")

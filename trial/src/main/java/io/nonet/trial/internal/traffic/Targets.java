@@ -7,7 +7,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.junit.Story;
+import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.List;
@@ -93,8 +93,9 @@ final class Targets {
     private boolean isOnANode(ServiceProbe probe, Instance instance) {
         boolean isOnANode = nodeAddresses.contains(instance.address());
         if (!isOnANode && elsewhere.add(probe.service())) {
-            new Story(cluster.timeline())
-                    .warn("Service " + probe.service() + " has the address " + instance.address()
+            Notes.incident(
+                    cluster.timeline(),
+                    "Service " + probe.service() + " has the address " + instance.address()
                             + ", which is not that of a node. Nonet sends nothing there.");
         }
         return isOnANode;

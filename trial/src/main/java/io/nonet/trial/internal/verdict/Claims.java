@@ -80,17 +80,27 @@ record Claims(RoundRecord round, JobFacts job, List<Finding> findings) {
         if (services.isEmpty()) {
             return Optional.empty();
         }
-        List<String> answered = job.groups.stream()
+        List<ServiceProbe> sent = job.groups.stream()
                 .flatMap(group -> group.probes().stream())
-                .filter(probe -> !probe.speaks(ServiceProbe.Protocol.TCP))
                 .distinct()
+                .toList();
+        List<String> answered = sent.stream()
+                .filter(probe -> !probe.speaks(ServiceProbe.Protocol.TCP)
+                        && !probe.call().isGuessed())
                 .map(ServiceProbe::toString)
                 .toList();
-        String unasked = "No request asked service " + Phrases.some(services) + " for an answer. Give it a --request.";
-        Claim otherwise = answered.isEmpty()
-                ? new Claim(Claim.ANSWERS, Claim.NOT_SHOWN, unasked)
-                : new Claim(Claim.ANSWERS, Claim.SHOWN, "It answered " + Phrases.some(answered) + ".");
-        return failed(Claim.ANSWERS, one -> Findings.isAny(one, OF_ANSWERS)).or(() -> Optional.of(otherwise));
+        Optional<Claim> otherwise = unshown(
+                        Claim.ANSWERS,
+                        one -> Findings.isAny(one, FindingType.UNANSWERED_SERVICE, FindingType.NOT_CHECKED))
+                .or(() -> Optional.of(
+                                new Claim(Claim.ANSWERS, Claim.SHOWN, "It answered " + Phrases.some(answered) + "."))
+                        .filter(any -> !answered.isEmpty()))
+                .or(() -> Optional.of(new Claim(
+                                Claim.CONNECTS,
+                                Claim.SHOWN,
+                                "It accepted TCP connections. To test its answers, give it a --request."))
+                        .filter(any -> !sent.isEmpty()));
+        return failed(Claim.ANSWERS, one -> Findings.isAny(one, OF_ANSWERS)).or(() -> otherwise);
     }
 
     private Optional<Claim> keepsData() {
@@ -100,16 +110,11 @@ record Claims(RoundRecord round, JobFacts job, List<Finding> findings) {
         if (lost.isPresent() || stateful.isEmpty()) {
             return lost;
         }
-        List<String> open = stateful.stream()
-                .filter(one -> !one.data.isKept().orElse(false))
-                .map(one -> one.group.toString())
-                .toList();
-        if (!open.isEmpty()) {
-            return Optional.of(new Claim(
-                    Claim.KEEPS_DATA,
-                    Claim.NOT_SHOWN,
-                    "Nothing shows that " + Phrases.some(open)
-                            + " still has what it was given. Test that with --records."));
+        Optional<Claim> open = unshown(Claim.KEEPS_DATA, Findings::isGapOfData);
+        // Where nothing has restarted, or the user's check has looked at the data, there is nothing to claim.
+        if (open.isPresent()
+                || !stateful.stream().allMatch(one -> one.data.isKept().orElse(false))) {
+            return open;
         }
         String records = findings.stream()
                 .filter(FindingType.WRITES::matches)
@@ -130,14 +135,16 @@ record Claims(RoundRecord round, JobFacts job, List<Finding> findings) {
                                     ? new Claim(Claim.DOES_WORK, Claim.SHOWN, "Your check passed afterwards.")
                                     : new Claim(Claim.DOES_WORK, Claim.NOT_SHOWN, "Your check did not pass.")));
         }
-        return job.groups.stream()
-                .map(one -> one.group)
-                .filter(group -> group.services().isEmpty())
-                .findFirst()
-                .map(group -> new Claim(
-                        Claim.DOES_WORK,
-                        Claim.NOT_SHOWN,
-                        "Nothing looked at the work of " + group + ". Give it a --check."));
+        boolean hasWorker =
+                job.groups.stream().anyMatch(one -> one.group.services().isEmpty());
+        return unshown(
+                Claim.DOES_WORK,
+                one -> hasWorker && Findings.isAny(one, FindingType.WORK_NOT_CHECKED, FindingType.NOT_CHECKED));
+    }
+
+    /** A claim is open only by a gap, so that no pass stands beside it. */
+    private Optional<Claim> unshown(String id, Predicate<Finding> gap) {
+        return findings.stream().filter(gap).findFirst().map(one -> new Claim(id, Claim.NOT_SHOWN, one.text()));
     }
 
     private Optional<Claim> failed(String id, Predicate<Finding> which) {

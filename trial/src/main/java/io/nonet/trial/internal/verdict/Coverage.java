@@ -2,7 +2,6 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
-import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Group;
@@ -18,7 +17,7 @@ import java.util.List;
  * What a verdict on a job covers.
  *
  * @param asked each probe, and the user's check
- * @param notChecked what nobody checked
+ * @param notChecked what it does not speak of
  */
 record Coverage(List<String> asked, List<String> notChecked) {
 
@@ -47,9 +46,11 @@ record Coverage(List<String> asked, List<String> notChecked) {
                     List<ServiceProbe> sent = own.stream()
                             .filter(probe -> probe.service().equals(service))
                             .toList();
-                    if (sent.isEmpty()) {
-                        notChecked.add("service " + service + " got no request from Nonet");
-                    } else if (!hasCheck && sent.stream().allMatch(probe -> probe.speaks(ServiceProbe.Protocol.TCP))) {
+                    if (sent.isEmpty() && (hasCheck || !round.isAimedAt(service))) {
+                        notChecked.add("requests to service " + service);
+                    } else if (!sent.isEmpty()
+                            && !hasCheck
+                            && sent.stream().allMatch(probe -> probe.speaks(ServiceProbe.Protocol.TCP))) {
                         notChecked.add("whether service " + service + " answers anything on its connections");
                     }
                 });
@@ -62,6 +63,9 @@ record Coverage(List<String> asked, List<String> notChecked) {
         for (GroupFacts one : facts.groups) {
             one.seen.disks().notRead().ifPresent(why -> notChecked.add("the files of " + one.group + ", " + why));
             notChecked.addAll(one.data.files.notChecked(one.group));
+            if (one.data.isKept().orElse(false)) {
+                notChecked.add("what a real power cut does to its data: here, writes outlast a crash without fsync");
+            }
         }
         groups.stream()
                 .filter(group -> group.block().proxies().stream()
@@ -78,11 +82,7 @@ record Coverage(List<String> asked, List<String> notChecked) {
         if (own.stream().allMatch(probe -> probe.through().isEmpty())) {
             groups.forEach(group -> group.services().stream()
                     .filter(ServiceBlock::isBehindTraefik)
-                    .forEach(service -> notChecked.add("requests through Traefik (--through traefik), which "
-                            + (round.isSingle(group) || ShutdownDelay.outlastsTraefik(group, service)
-                                    ? "learns of a change up to 17 s later"
-                                    : "uses a stopped instance for up to 17 s: the shutdown_delay of " + group
-                                            + " is shorter"))));
+                    .forEach(service -> notChecked.add("requests through Traefik (--through traefik)")));
         }
         return new Coverage(asked, notChecked);
     }

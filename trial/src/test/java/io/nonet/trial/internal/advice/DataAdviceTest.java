@@ -14,6 +14,9 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataAdviceTest {
     private static final String TASK = "'Tasks':[{'Name':'db','Driver':'docker'}]";
@@ -54,7 +57,7 @@ class DataAdviceTest {
     void noLinesKeepAVolumeOfAnotherClient() {
         DiskRecord disks = replaced(volume("old", "/db/wal a"), disk("new", Place.VOLUME, "another"));
 
-        DataAdvice advice = DataAdvice.of(PLAIN, DataLoss.of(disks), true);
+        DataAdvice advice = DataAdvice.of(PLAIN, disks, DataLoss.of(disks), true);
 
         assertThat(advice.advice).isEmpty();
         assertThat(advice.obstacles).hasSize(1);
@@ -64,15 +67,51 @@ class DataAdviceTest {
     void whatMayBeDataCountsForATaskThatIsKnownToHaveLostSome() {
         DiskRecord disks = replaced(container("old"), container("old", "/db/dump a"), container("new"));
 
-        assertThat(DataAdvice.of(PLAIN, DataLoss.of(disks), true).advice).isEmpty();
+        assertThat(DataAdvice.of(PLAIN, disks, DataLoss.of(disks), true).advice).isEmpty();
         assertThat(DataAdvice.forTask(PLAIN, disks, "other", true).advice).isEmpty();
         assertThat(DataAdvice.forTask(PLAIN, disks, "db", true).advice)
                 .extracting(Advice::stanza)
                 .containsExactly("volume");
     }
 
+    /** The volumes of the group and the mounts of its task, and what the advice has. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            VOLUME | 'VolumeMounts':[{'Volume':'state','Destination':'/srv/state'}]                   | volume = "state" destination = "/db"
+            VOLUME | 'A':1                                                                            | volume = "state" destination = "/db"
+            'A':1  | 'Config':{'volumes':['/srv/shop:/srv/state']}                                    | volumes = ["/srv/shop:/db"]
+            'A':1  | 'Config':{'mount':[{'type':'bind','source':'/srv/shop','target':'/srv/state'}]}  | source = "/srv/shop" target = "/db"
+            """)
+    void aVolumeThatTheFileHasIsMovedToTheData(String ofGroup, String ofTask, String lines) {
+        Group group = withTask(ofGroup, ofTask);
+
+        assertThat(lines(group, IN_CONTAINER, true))
+                .containsIgnoringWhitespaces(lines)
+                .doesNotContain("type   = \"host\"");
+        assertThat(DataAdvice.of(group, IN_CONTAINER, DataLoss.of(IN_CONTAINER), true).wrongMounts)
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'Destination':'/etc/shop'",
+                "'Destination':'/srv/state','ReadOnly':true",
+                "'Destination':'/var/log/shop'"
+            })
+    void aVolumeForSomethingElseStaysWhereItIs(String mount) {
+        assertThat(lines(withTask("VOLUME", "'VolumeMounts':[{'Volume':'state'," + mount + "}]"), IN_CONTAINER, true))
+                .contains("volume \"g-data\"");
+    }
+
+    private static Group withTask(String ofGroup, String ofTask) {
+        return TestingGroups.group(
+                ofGroup.replace("VOLUME", "'Volumes':{'state':{'Name':'state','Type':'host','Source':'state'}}")
+                        + ",'Tasks':[{'Name':'db','Driver':'docker'," + ofTask + "}]");
+    }
+
     private static String lines(Group group, DiskRecord disks, boolean wasStopped) {
-        List<Advice> advice = DataAdvice.of(group, DataLoss.of(disks), wasStopped).advice;
+        List<Advice> advice = DataAdvice.of(group, disks, DataLoss.of(disks), wasStopped).advice;
         assertThat(advice).hasSize(1);
         return advice.get(0).lines();
     }

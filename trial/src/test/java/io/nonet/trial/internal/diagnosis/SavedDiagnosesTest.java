@@ -124,7 +124,7 @@ class SavedDiagnosesTest {
                 "auto_revert=" + group.revertsByItself(),
                 "sticky=" + group.block().disk().isSticky(),
                 "migrate=" + group.block().disk().migrates()));
-        if (group.block().isSpread()) {
+        if (!group.block().placement().spreads().isEmpty()) {
             lines.add("spread{");
         }
         if (group.checks().stream().map(CheckBlock::timeToRestart).anyMatch(Optional::isPresent)) {

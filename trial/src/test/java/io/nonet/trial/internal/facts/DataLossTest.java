@@ -15,6 +15,7 @@ import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.ExampleRound;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.TestingGroups;
@@ -126,14 +127,13 @@ class DataLossTest {
     }
 
     @Test
-    void losingWhatMayBeDataIsNotCheckedAndNoFailure() {
+    void losingWhatMayBeDataIsAGapAndNoFailure() {
         DiskRecord loss = replaced(container("old"), container("old", "/app/upload a"), container("new"));
 
-        assertThat(round(loss).verdict().findings()).isEmpty();
-        assertThat(DataLoss.of(loss).notChecked(GROUP))
-                .singleElement()
-                .asString()
-                .contains("/app/upload");
+        assertThat(restarted(loss)).singleElement().satisfies(gap -> {
+            assertThat(gap.id()).isEqualTo("data-not-checked");
+            assertThat(gap.text()).contains("/app/upload");
+        });
         assertThat(DataLoss.of(loss).withData()).isEmpty();
     }
 
@@ -150,8 +150,13 @@ class DataLossTest {
         DiskRecord loss = replaced(volume("old", "/db/orders ab"), volume("new", "/db/orders " + after));
 
         assertThat(DataLoss.of(loss).withData().stream()).isEqualTo(hasIt ? List.of(true) : List.of());
-        assertThat(DataLoss.of(loss).notChecked(GROUP)).hasSize(hasIt ? 0 : 1);
-        assertThat(round(loss).verdict().findings()).isEmpty();
+        assertThat(restarted(loss)).map(Finding::id).isEqualTo(hasIt ? List.of() : List.of("data-not-checked"));
+    }
+
+    private static List<Finding> restarted(DiskRecord disks) {
+        return round(disks).events("t Started").verdict().findings().stream()
+                .filter(Findings::isGapOfData)
+                .toList();
     }
 
     @ParameterizedTest

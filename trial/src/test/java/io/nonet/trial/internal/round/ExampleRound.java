@@ -238,7 +238,8 @@ public final class ExampleRound {
                                 .toList(),
                 down().map(span -> Map.of("web", span)).orElse(Map.of()),
                 List.of(job),
-                Optional.of(Instant.EPOCH));
+                Optional.of(Instant.EPOCH),
+                Optional.empty());
     }
 
     private GroupRecord record(Group group) {

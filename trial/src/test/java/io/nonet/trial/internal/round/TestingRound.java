@@ -49,6 +49,11 @@ public final class TestingRound {
         return group(group, List.of(), List.of(), Optional.empty(), disks);
     }
 
+    /** A group whose task {@code db} has started again. */
+    public TestingRound restarted(Group group, DiskRecord disks) {
+        return group(group, List.of(), List.of(run("a", "running", "db Started")), Optional.empty(), disks);
+    }
+
     public TestingRound group(
             Group group, List<Allocation> before, List<Allocation> seen, Optional<Span> down, DiskRecord disks) {
         groups.add(new GroupRecord(
@@ -163,7 +168,8 @@ public final class TestingRound {
                 traffic,
                 Map.of(),
                 List.of(job),
-                Optional.of(Instant.EPOCH));
+                Optional.of(Instant.EPOCH),
+                Optional.empty());
     }
 
     public static boolean has(JobTried result, String id) {

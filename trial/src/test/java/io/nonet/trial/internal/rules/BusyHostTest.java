@@ -210,6 +210,7 @@ class BusyHostTest {
                         List.of(seen),
                         List.of(),
                         List.of())),
-                Optional.of(Instant.EPOCH));
+                Optional.of(Instant.EPOCH),
+                Optional.empty());
     }
 }

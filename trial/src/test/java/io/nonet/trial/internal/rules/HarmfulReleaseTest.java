@@ -42,7 +42,8 @@ class HarmfulReleaseTest {
                 saved.traffic(),
                 saved.servicesDown(),
                 saved.jobs(),
-                saved.timeZero());
+                saved.timeZero(),
+                Optional.empty());
 
         assertThat(RoundJudge.verdicts(limited)).map(JobTried::verdict).containsExactly(expected);
     }

@@ -131,9 +131,10 @@ class RulesTest {
         EXAMPLES.put(LostWrites.class, on -> on ? crash().lostWrites(5) : crash());
         EXAMPLES.put(LostFiles.class, on -> drain().disks(
                         replaced(container("old", "/db/" + (on ? "wal a SYNCED" : "db.pid a")), container("new"))));
-        EXAMPLES.put(WritesAtStop.class, on -> drain().disks(
-                        new DiskRecord(Map.of(), List.of(), false, on ? Set.of("/tmp/state") : Set.of(), NONE)));
-        EXAMPLES.put(UnmountedVolume.class, on -> drain().disks(declaring(on ? Set.of("/data") : Set.of())));
+        EXAMPLES.put(WritesAtStop.class, on -> drain().events("t Started")
+                .disks(new DiskRecord(Map.of(), List.of(), false, on ? Set.of("/tmp/state") : Set.of(), NONE)));
+        EXAMPLES.put(UnmountedVolume.class, on -> drain().events("t Started")
+                .disks(declaring(on ? Set.of("/data") : Set.of())));
         EXAMPLES.put(IgnoredStopSignal.class, on -> drain().group(task("'KillTimeout':1"))
                 .events("t Killing, t Terminated=" + (on ? 137 : 0)));
         EXAMPLES.put(TwoAtOnce.class, on -> crash().with(Flag.THIRD_COPY, on));
@@ -254,7 +255,7 @@ class RulesTest {
         EXAMPLES.put(NoCheck.class, on -> drain().failing(3, 4)
                 .group(on ? "'Services':[{'Name':'web','PortLabel':'http'}]" : WEB));
         EXAMPLES.put(ShortStagger.class, on -> update().failing(3, 6).job(on ? "system" : "service", 2));
-        EXAMPLES.put(LuckyStop.class, on -> drain().group(on ? WEB : DELAY));
+        EXAMPLES.put(LuckyStop.class, on -> drain().with(Flag.PACED).group(on ? WEB : DELAY));
         EXAMPLES.put(LuckyRestart.class, on -> calm().group(template("key", "restart"))
                 .events(RENDERED, on ? RENDERED : "t Started"));
         EXAMPLES.put(DowntimeParts.class, on -> crash().job("service", on ? 1 : 2)
@@ -286,10 +287,13 @@ class RulesTest {
         EXAMPLES.put(UnusedVolume.class, on -> (on ? crash() : crash().check(".", "."))
                 .events("t Started")
                 .disks(TestingDisks.withEmptyVolume("/srv/db")));
-        EXAMPLES.put(UnprovenRecovery.class, on -> crash().job("service", 1)
+        EXAMPLES.put(UnprovenData.class, on -> (on ? crash() : crash().check(".", "."))
                 .events("t Started")
-                .disks(declaring(Set.of("/data")))
-                .with(Flag.RECOVERY, on));
+                .disks(replaced(container("old"), container("old", "/app/upload a"), container("new"))));
+        EXAMPLES.put(UnansweredService.class, on -> crash().beside(WEB.replace("web", on ? "admin" : "web")));
+        EXAMPLES.put(PollingBalancer.class, on -> drain().group(
+                        WEB.replace("'Checks'", "'Tags':['traefik.enable=true'],'Checks'"))
+                .group("'ShutdownDelay':" + (on ? 5 : 20) + "000000000"));
         EXAMPLES.put(RestartLoop.class, on -> crash().saw(on ? new Sighting.Looping("g", "t") : CRASHED));
         EXAMPLES.put(KilledInShutdown.class, on -> drain().group(task("'KillTimeout':1"))
                 .with(Flag.UNHEALTHY)
@@ -376,11 +380,11 @@ class RulesTest {
             ""                   | 3 | true  | signal
             'Envvars':true,      | 3 | true  | noop
             'Splay':60000000000, | 6 | true  | signal
-            ""                   | 6 | true  |
-            'Splay':0,           | 0 | true  |
+            ""                   | 8 | true  |
+            'Splay':0,           | 0 | true  | signal
             ""                   | 3 | false |
             """)
-    void aSurvivorIsAdvisedIfOnlyTheSplayHasKeptItsRestartsApart(
+    void aSurvivorIsAdvisedIfItsInstancesMayRestartTogether(
             String setting, int secondsApart, boolean getsRequests, String mode) {
         JobTried result = calm().group(task("'Templates':[{" + setting + "'EmbeddedTmpl':'{{ key `a` }}'}]"))
                 .events(RENDERED, "t Started, ".repeat(secondsApart) + RENDERED)

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.trial.internal.advice.ReleaseAdvice;
@@ -42,16 +43,16 @@ class SettingsAdviceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             DRAINED_CLIENT    | 3 | false | true  | 2 | false |     |                                               | shutdown_delay
-            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1                             |
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1000000000                             |
             DRAINED_CLIENT    | 0 | false | true  | 2 | false | web |                                               |
-            DRAINED_CLIENT    | 3 | false | true  | 2 | false | web | 'ShutdownDelay':1                             | kill_timeout
-            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1,'Migrate':{'MaxParallel':2} |
-            DRAINED_CLIENT    | 3 | false | true  | 1 | true  |     | 'ShutdownDelay':1                             | count
-            DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1                             | spread
-            DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1,'Spreads':[{}]              |
-            ROLLING_UPDATE    | 3 | false | true  | 1 | true  |     | 'ShutdownDelay':1                             | update
-            ROLLING_UPDATE    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1                             |
-            ROLLING_UPDATE    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1,'Update':{'MaxParallel':2}  | update
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false | web | 'ShutdownDelay':1000000000                             | kill_timeout
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1000000000,'Migrate':{'MaxParallel':2} |
+            DRAINED_CLIENT    | 3 | false | true  | 1 | true  |     | 'ShutdownDelay':1000000000                             | count
+            DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1000000000                             | spread
+            DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1000000000,'Spreads':[{'Attribute':'${node.unique.id}'}]              |
+            ROLLING_UPDATE    | 3 | false | true  | 1 | true  |     | 'ShutdownDelay':1000000000                             | update
+            ROLLING_UPDATE    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1000000000                             |
+            ROLLING_UPDATE    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1000000000,'Update':{'MaxParallel':2}  | update
             KILLED_TASK       | 9 | true  | true  | 1 | true  |     |                                               | count
             KILLED_TASK       | 9 | false | false | 2 | false |     | 'ReschedulePolicy':{'Unlimited':false}        | reschedule
             KILLED_TASK       | 9 | false | false | 2 | false |     |                                               |
@@ -93,13 +94,13 @@ class SettingsAdviceTest {
     }
 
     @Test
-    void advisesShutdownDelayToASurvivor() {
+    void advisesShutdownDelayToASurvivorBehindABalancer() {
         assertThat(forSurvivor(impact(Disturbance.DRAINED_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD)))
                 .extracting(Advice::stanza)
                 .containsExactly("shutdown_delay");
         assertThat(forSurvivor(
                         impact(Disturbance.DRAINED_CLIENT),
-                        TestingGroups.of(job("'ShutdownDelay':1," + CHECKED), 2, NOMAD)))
+                        TestingGroups.of(job("'ShutdownDelay':1000000000," + CHECKED), 2, NOMAD)))
                 .isEmpty();
         assertThat(forSurvivor(impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD)))
                 .isEmpty();
@@ -109,10 +110,10 @@ class SettingsAdviceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             SERVICE           | 'A':1                     | group "g" { shutdown_delay = "5s" }
-            SERVICE           | 'ShutdownDelay':1         |
+            SERVICE           | 'ShutdownDelay':1000000000         |
             'A':1             | SERVICE                   | group "g" { task "web" { shutdown_delay = "5s" } }
-            'ShutdownDelay':1 | SERVICE                   | group "g" { task "web" { shutdown_delay = "5s" } }
-            'A':1             | SERVICE,'ShutdownDelay':1 |
+            'ShutdownDelay':1000000000 | SERVICE                   | group "g" { task "web" { shutdown_delay = "5s" } }
+            'A':1             | SERVICE,'ShutdownDelay':1000000000 |
             SERVICE           | SERVICE                   | group "g" { shutdown_delay = "5s" task "web" { shutdown_delay = "5s" } }
             """)
     void aDelayGoesWhereItsServiceIs(String inGroup, String inTask, String lines) {
@@ -128,7 +129,7 @@ class SettingsAdviceTest {
     @Test
     void advisesNoCheckForAServiceThatGotNoRequest() {
         Group group = TestingGroups.group("""
-                'ShutdownDelay':1,'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http'}]},
+                'ShutdownDelay':1000000000,'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http'}]},
                     {'Name':'peer','PortLabel':'peer'}]""");
         Seen symptoms = new Seen(impact(Disturbance.DRAINED_CLIENT), 1, false, true, 2, false, Optional.empty(), true);
 
@@ -140,7 +141,7 @@ class SettingsAdviceTest {
     void showsTheLinesInTheirBlocks() {
         Seen symptoms =
                 new Seen(impact(Disturbance.DRAINED_CLIENT), 1, false, true, 2, false, Optional.of("web"), true);
-        assertThat(of(symptoms, job("'ShutdownDelay':1," + CHECKED), NOMAD))
+        assertThat(of(symptoms, job("'ShutdownDelay':1000000000," + CHECKED), NOMAD))
                 .singleElement()
                 .extracting(Advice::lines)
                 .isEqualTo("""
@@ -154,7 +155,10 @@ class SettingsAdviceTest {
     @Test
     void namesTheServiceWithoutACheck() {
         Seen symptoms = new Seen(impact(Disturbance.ROLLING_UPDATE), 1, false, true, 2, false, Optional.empty(), true);
-        assertThat(of(symptoms, job("'ShutdownDelay':1,'Services':[{'Name':'shop','PortLabel':'http'}]"), NOMAD))
+        assertThat(of(
+                        symptoms,
+                        job("'ShutdownDelay':1000000000,'Services':[{'Name':'shop','PortLabel':'http'}]"),
+                        NOMAD))
                 .singleElement()
                 .satisfies(advice -> assertThat(advice.lines()).contains("name = \"shop\"", "check {"));
         assertThat(of(NO_FAILURES, job("'Services':[{'Name':'shop'}]"), NOMAD)).isEmpty();
@@ -171,7 +175,8 @@ class SettingsAdviceTest {
             'PortLabel':'80','Connect':{'SidecarService':{}}   | GET /up       | type = "http" path = "/up" expose = true
             """)
     void anUpdateAndABadReleaseAdviseTheSameCheck(String service, String request, String check) {
-        Group group = TestingGroups.of(job("'ShutdownDelay':1,'Services':[{'Name':'shop'," + service + "}]"), 2, NOMAD);
+        Group group = TestingGroups.of(
+                job("'ShutdownDelay':1000000000,'Services':[{'Name':'shop'," + service + "}]"), 2, NOMAD);
         List<ServiceProbe> probes = ServiceProbe.choose(
                 List.of(group),
                 Optional.empty(),
@@ -210,7 +215,8 @@ class SettingsAdviceTest {
     void advisesNoTwinWhereOneWouldDoHarm(Disturbance disturbance) {
         Seen symptoms = new Seen(impact(disturbance), 9, true, true, 1, true, Optional.empty(), false);
 
-        assertThat(of(symptoms, job("'ShutdownDelay':1," + CHECKED), NOMAD)).isEmpty();
+        assertThat(of(symptoms, job("'ShutdownDelay':1000000000," + CHECKED), NOMAD))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -242,8 +248,8 @@ class SettingsAdviceTest {
     @Test
     void advisesASystemJobToUpdateOneClientAtATimeAndNoCanary() {
         Seen symptoms = new Seen(impact(Disturbance.ROLLING_UPDATE), 9, true, true, 3, false, Optional.empty(), true);
-        JobSpec system =
-                job("'ShutdownDelay':1,'Update':{'MaxParallel':3}," + CHECKED).with(json -> json.put("Type", "system"));
+        JobSpec system = job("'ShutdownDelay':1000000000,'Update':{'MaxParallel':3}," + CHECKED)
+                .with(json -> json.put("Type", "system"));
 
         assertThat(of(symptoms, system, NOMAD)).singleElement().satisfies(advice -> assertThat(advice.lines())
                 .startsWith("job \"j\" {\n  update {")
@@ -255,7 +261,7 @@ class SettingsAdviceTest {
     @Test
     void advisesTheGroupAndNoStaggerOnceSystemJobsHaveDeployments() {
         Seen symptoms = new Seen(impact(Disturbance.ROLLING_UPDATE), 9, true, true, 3, false, Optional.empty(), true);
-        JobSpec oneByOne = job("'ShutdownDelay':1," + CHECKED).with(json -> json.put("Type", "system"));
+        JobSpec oneByOne = job("'ShutdownDelay':1000000000," + CHECKED).with(json -> json.put("Type", "system"));
         JobSpec allAtOnce =
                 oneByOne.with(json -> json.withObject("/TaskGroups/0/Update").put("MaxParallel", 3));
 
@@ -322,10 +328,13 @@ class SettingsAdviceTest {
     }
 
     private static List<Advice> forSurvivor(Impact impact, Group group) {
+        ServiceProbe probe = ServiceProbe.ofChecks(List.of(group)).get(0);
         return new TestingRound(impact)
                 .group(group)
                 .requests(TestingRound.tenSeconds(
-                        ServiceProbe.ofChecks(List.of(group)).get(0), ""))
+                        new ServiceProbe(
+                                probe.registrations(), probe.call(), false, false, Optional.of(Balancer.TRAEFIK_FAST)),
+                        ""))
                 .verdict()
                 .advice();
     }

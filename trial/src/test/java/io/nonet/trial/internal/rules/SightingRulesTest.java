@@ -194,6 +194,7 @@ class SightingRulesTest {
                         List.of(seen),
                         List.of(),
                         List.of())),
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.ExampleRound.Flag;
@@ -56,7 +57,7 @@ class TypicalJobTest {
                 .with(Flag.RECOVERY)
                 .verdict();
 
-        assertThat(result.verdict()).isEqualTo(expected);
+        assertThat(withGaps(result)).isEqualTo(expected);
         assertThat(result.advice()).as("a guess is no instruction").isEmpty();
     }
 
@@ -118,10 +119,9 @@ class TypicalJobTest {
                 List.of());
 
         assertThat(List.of(kept, both))
-                .map(disk -> drain(1).disks(TestingDisks.replaced(disk, disk))
+                .map(disk -> withGaps(drain(1).disks(TestingDisks.replaced(disk, disk))
                         .with(Flag.RECOVERY)
-                        .verdict()
-                        .verdict())
+                        .verdict()))
                 .containsExactly(Verdict.PASSED, Verdict.INCONCLUSIVE);
     }
 
@@ -154,7 +154,7 @@ class TypicalJobTest {
                 .with(Flag.RECOVERY)
                 .verdict();
 
-        assertThat(result.verdict()).isEqualTo(expected);
+        assertThat(withGaps(result)).isEqualTo(expected);
     }
 
     @Test
@@ -198,6 +198,10 @@ class TypicalJobTest {
                 .verdict();
 
         assertThat(result.advice().toString()).containsIgnoringWhitespaces("volume_mount", "canary = 0", "hostname =");
+    }
+
+    private static Verdict withGaps(JobTried result) {
+        return Notes.verdict(result.verdict(), result.findings());
     }
 
     private static ExampleRound drain(int count) {

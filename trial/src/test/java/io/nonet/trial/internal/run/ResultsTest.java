@@ -9,21 +9,25 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.round.Findings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ResultsTest {
     /** {@code UNCHECKED} stands for a job that came back, not checked. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             PASSED PASSED,       , PASSED
-            PASSED UNCHECKED,    , PASSED
+            PASSED UNCHECKED,    , INCONCLUSIVE
             UNCHECKED UNCHECKED, , INCONCLUSIVE
             PASSED VACUOUS,      , INCONCLUSIVE
             INCONCLUSIVE FAILED, , FAILED
@@ -54,6 +58,34 @@ class ResultsTest {
                     .isInstanceOfSatisfying(
                             Judged.class, error -> assertThat(error.verdict()).isEqualTo(verdict));
         }
+    }
+
+    /** A note of the cluster, of a disturbance that was survived, and of the job file. */
+    @ParameterizedTest
+    @EnumSource(FindingType.class)
+    void aNoteAllowsAPassUnlessItIsAGap(FindingType type) {
+        Finding note = type.finding("why");
+        if (type.gravity() == Gravity.DOUBT || type.gravity().isFailure() || type == FindingType.NEEDED_HELP) {
+            assertThat(type.gravity().isFailure() || Notes.isGap(note)).isTrue();
+            return;
+        }
+        boolean isGap = type.gravity() == Gravity.GAP;
+        JobTried passed = tried("PASSED");
+        Substitutes ofFile = new Substitutes(false, List.of(), List.of(), List.of(note));
+
+        assertThat(List.of(
+                        Results.of(List.of(passed), List.of(), List.of(), List.of(note), Substitutes.NONE),
+                        Results.of(
+                                List.of(Findings.with(passed, note)),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                Substitutes.NONE),
+                        Results.of(List.of(passed), List.of(), List.of(), List.of(), ofFile)))
+                .allSatisfy(result -> {
+                    assertThat(result.verdict()).isEqualTo(isGap ? Verdict.INCONCLUSIVE : Verdict.PASSED);
+                    assertThat(result.otherFindings().contains(note)).isEqualTo(isGap);
+                });
     }
 
     @Test

@@ -7,18 +7,14 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Verdict;
-import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.SavedRounds;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
 import io.nonet.trial.internal.verdict.RoundJudge;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,20 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TrialDifferencesTest {
     private final TrialDifferences differences = new TrialDifferences();
 
-    @Test
-    void anElectionBearsOnThePassOfAJobThatUsesConsul() throws IOException {
-        RoundRecord withConsul = SavedRounds.read("lost-consul-leader.SurvivalScenario.survivesEachDisturbance");
-        add(Disturbance.LOST_NOMAD_LEADER, withConsul);
-        add(
-                Disturbance.LOST_CONSUL_LEADER,
-                new TestingRound(Impact.of(Kind.INDIRECT)).group(group("exec")).record());
-        assertThat(differences.bearingOn(Verdict.PASSED)).isEmpty();
-
-        add(Disturbance.LOST_CONSUL_LEADER, withConsul);
-        assertThat(differences.bearingOn(Verdict.PASSED)).containsExactly(KnownDifference.CONSUL_MULTIPLIER);
-        assertThat(differences.bearingOn(Verdict.FAILED)).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({"docker,other,true,true", "docker,same,true,false", "docker,other,false,false", "exec,other,true,false"
     })
@@ -52,28 +34,12 @@ class TrialDifferencesTest {
         Allocation next = TestingJob.allocation("bbbbbbbb", "g", client, "running", Map.of());
         Optional<Span> down =
                 wasDown ? Optional.of(new Span(0, 9_000_000_000L, Duration.ofSeconds(9))) : Optional.empty();
-        add(
-                Disturbance.LOST_CLIENT,
-                new TestingRound(Impact.of(Kind.CRASH))
-                        .group(group(driver), List.of(old), List.of(old, next), down, TestingRound.NO_FILES)
-                        .record());
+        add(new TestingRound(Impact.of(Kind.CRASH))
+                .group(group(driver), List.of(old), List.of(old, next), down, TestingRound.NO_FILES)
+                .record());
 
         assertThat(differences.bearingOn(Verdict.FAILED).contains(KnownDifference.IMAGE_PULL))
                 .isEqualTo(bears);
-    }
-
-    @Test
-    void unsyncedWritesBearOnDataThatWasKeptInAPowerCut() throws IOException {
-        RoundRecord kept = SavedRounds.readAll(Path.of("src/test/resources/board/sqlite-migrates.json.gz"))
-                .get(0);
-        add(Disturbance.DRAINED_CLIENT, kept);
-        add(
-                Disturbance.REBOOTED_CLIENT,
-                SavedRounds.read("rebooted-client.OutagesIT.aSpreadJobSurvivesTheLossOfMachines"));
-        assertThat(differences.bearingOn(Verdict.PASSED)).doesNotContain(KnownDifference.UNSYNCED_WRITES);
-
-        add(Disturbance.REBOOTED_CLIENT, kept);
-        assertThat(differences.bearingOn(Verdict.PASSED)).contains(KnownDifference.UNSYNCED_WRITES);
     }
 
     @Test
@@ -89,8 +55,8 @@ class TrialDifferencesTest {
         assertThat(differences.bearingOn(Verdict.FAILED)).isEmpty();
     }
 
-    private void add(Disturbance disturbance, RoundRecord round) {
-        differences.addRound(List.of(disturbance), round, RoundJudge.verdicts(round));
+    private void add(RoundRecord round) {
+        differences.addRound(round, RoundJudge.verdicts(round));
     }
 
     private static Group group(String driver) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClaimsTest {
     private static final String SERVICE = "'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http'}]}]";
     private static final Group GROUP =
-            TestingGroups.group(SERVICE + ",'ShutdownDelay':1,'Tasks':[{'Name':'db','Driver':'docker'}]");
+            TestingGroups.group(SERVICE + ",'ShutdownDelay':1000000000,'Tasks':[{'Name':'db','Driver':'docker'}]");
     private static final Group WITH_PEERS = TestingGroups.group(
             SERVICE + ",'Tasks':[{'Name':'db','Driver':'docker','Env':{'JOIN':'web.service.consul'}}]");
     private static final ServiceProbe HTTP = TestingGroups.probe("{'Type':'http'}");
@@ -50,7 +50,7 @@ class ClaimsTest {
     @Test
     void onlyAnAnswerShowsThatAJobAnswers() {
         assertThat(claims(update(GROUP).requests(tenSeconds(HTTP, "")))).containsExactly("answers shown");
-        assertThat(claims(update(GROUP).requests(tenSeconds(TCP, "")))).containsExactly("answers not-shown");
+        assertThat(claims(update(GROUP).requests(tenSeconds(TCP, "")))).containsExactly("connects shown");
         assertThat(claims(update(GROUP).requests(tenSeconds(HTTP, "503", 3)))).containsExactly("answers failed");
     }
 
@@ -59,7 +59,7 @@ class ClaimsTest {
         TestingRound round = update(GROUP).traffic(tenSeconds(TCP, ""), Optional.empty(), Optional.of("login refused"));
 
         assertThat(round.verdict().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(claims(round)).containsExactly("answers not-shown", "keeps-data not-shown");
+        assertThat(claims(round)).containsExactly("connects shown", "keeps-data not-shown");
     }
 
     @ParameterizedTest
@@ -109,7 +109,7 @@ class ClaimsTest {
                 List.of(),
                 List.of());
         TestingRound round = new TestingRound(UPDATE)
-                .group(GROUP, TestingDisks.replaced(disk, TestingDisks.container("new")))
+                .restarted(GROUP, TestingDisks.replaced(disk, TestingDisks.container("new")))
                 .requests(tenSeconds(HTTP, ""));
 
         assertThat(round.verdict().findings()).map(Finding::id).containsExactly("unmounted-volume");
@@ -159,7 +159,7 @@ class ClaimsTest {
         DiskRecord disks =
                 new DiskRecord(Map.of(), List.of(), false, path.isEmpty() ? Set.of() : Set.of(path), Optional.empty());
         TestingRound round = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
-                .group(single, disks)
+                .restarted(single, disks)
                 .requests(tenSeconds(HTTP, "timeout", 1, 2, 3, 4, 5, 6, 7));
 
         assertThat(claims(round)).containsExactly(claims.split(";", -1));
@@ -213,7 +213,7 @@ class ClaimsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void fewerAtOnceIsAdvisedOnlyIfNobodyAnswered(boolean isAdvised) {
-        Group hasty = TestingGroups.group(SERVICE + ",'ShutdownDelay':1,'Update':{'MaxParallel':2}");
+        Group hasty = TestingGroups.group(SERVICE + ",'ShutdownDelay':1000000000,'Update':{'MaxParallel':2}");
         List<Answered> all = new ArrayList<>(tenSeconds(HTTP, "").all());
         all.add(isAdvised ? Requests.withoutInstance(1) : new Answered("a", 1, Duration.ZERO, "", Optional.of("503")));
 

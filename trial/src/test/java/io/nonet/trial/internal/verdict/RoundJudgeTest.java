@@ -205,6 +205,7 @@ class RoundJudgeTest {
                         groups,
                         List.of(),
                         List.of())),
+                Optional.empty(),
                 Optional.empty());
     }
 }

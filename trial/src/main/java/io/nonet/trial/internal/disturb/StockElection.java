@@ -1,0 +1,68 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.config.MachineFile;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Gives one election of Consul the vendor's default timers, in a cluster that has Nonet's shorter ones. The servers reload them from a
+ * file that is removed at once, so a server that restarts has the cluster's own.
+ */
+final class StockElection {
+    /** Its name comes after those of Nonet's own files. */
+    private static final String FILE = "/etc/consul.d/zz-stock-election.json";
+
+    /** With the default, a follower waits at least 5 s for its leader. */
+    private static final Duration SHORTEST = Duration.ofSeconds(4);
+
+    private final Stage stage;
+    private final Cluster cluster;
+    private final AgentSystem consul;
+    private final long begin;
+
+    /** Call it just before the leader is hit. */
+    StockElection(Stage stage) {
+        this.stage = stage;
+        this.cluster = stage.cluster;
+        this.consul = cluster.consulSystem();
+        stage.faults.afterwards(() -> restore(consul.servers()));
+        stage.story.step(
+                "give Consul's servers their default timers", () -> Parallel.forEach(consul.servers(), this::slowDown));
+        this.begin = cluster.timeline().nanos();
+    }
+
+    static boolean isNeeded(Cluster cluster) {
+        return KnownDifference.CONSUL_MULTIPLIER.holdsOn(cluster.timeline());
+    }
+
+    private void slowDown(NodeSpec server) {
+        cluster.machine(server)
+                .write(List.of(new MachineFile(FILE, "{\"performance\": {\"raft_multiplier\": 5}}", 0644)));
+        try {
+            cluster.consul(server).agent().reload();
+        } finally {
+            cluster.machine(server).run(Polling.SOON, "cannot remove " + FILE, List.of("rm", FILE));
+        }
+    }
+
+    /** Call it once these servers have a new leader. The old one would else return with shorter timers than theirs, and depose that. */
+    void end(List<NodeSpec> others) {
+        if (cluster.timeline().since(begin).compareTo(SHORTEST) < 0) {
+            stage.jobs.all.forEach(job -> stage.notes.notShown(
+                    job, "this Consul does not reload its timers. Give the cluster raft-multiplier: 5"));
+        }
+        restore(others);
+    }
+
+    private void restore(List<NodeSpec> servers) {
+        Parallel.forEach(
+                servers.stream().filter(consul::answers).toList(),
+                server -> cluster.consul(server).agent().reload());
+    }
+}
