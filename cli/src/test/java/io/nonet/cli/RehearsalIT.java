@@ -125,11 +125,11 @@ class RehearsalIT {
     }
 
     @Test
-    void aHarmlessSettingIsSafeAlsoWithBatchWork() throws Exception {
+    void aSettingThatWasNotRehearsedIsAGapAlsoWithBatchWork() throws Exception {
         Files.writeString(folder.resolve("sum.nomad"), BATCH);
         write("next", SERVER, CLIENT + "client { gc_interval = \"5m\" }\nbind_addr = \"192.0.2.9\"");
 
-        assertThat(rehearse(ExitCode.OK, "sum.nomad", "--to", "next", "--verbose"))
+        assertThat(rehearse(ExitCode.INCONCLUSIVE, "sum.nomad", "--to", "next", "--verbose"))
                 .contains("client.gc_interval", "Not rehearsed: bind_addr", "run job sum", "nonet-probe");
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A volume of the job file that a task could keep its data in, and does not. It is mounted where the task writes nothing, or not at all.
+ * A volume of the job file that a task could keep its data in, and does not. It is mounted where nothing is written to it, or not at all.
  *
  * @param words such as {@code Its volume state is mounted at /srv/state}
  * @param lines those in the task that mount it at a path
@@ -49,11 +49,15 @@ public record IdleVolume(String task, Origin origin, String words, UnaryOperator
                 found.add(new IdleVolume(
                         task.name(), volume.origin(), "No task mounts its volume " + volume.name(), lines));
             }
-            own.filter(mount -> task.volumeMounts().contains(mount)
-                            && !mount.isReadOnly()
-                            && isIdle(mount.destination(), disks))
-                    .ifPresent(mount -> found.add(new IdleVolume(
-                            task.name(), mount.origin(), words(volume.name(), mount.destination()), lines)));
+            own.filter(mount -> isIdle(mount.destination(), disks)).ifPresent(mount -> {
+                if (!task.volumeMounts().contains(mount)) {
+                    String words = "Only another task mounts its volume " + volume.name();
+                    found.add(new IdleVolume(task.name(), mount.origin(), words, lines));
+                } else if (!mount.isReadOnly()) {
+                    found.add(new IdleVolume(
+                            task.name(), mount.origin(), words(volume.name(), mount.destination()), lines));
+                }
+            });
         }
         task.mounts().stream()
                 .filter(mount ->
@@ -97,6 +101,8 @@ public record IdleVolume(String task, Origin origin, String words, UnaryOperator
                 && disks.changes().stream()
                         .flatMap(change -> Stream.concat(change.before().stream(), change.after().stream()))
                         .flatMap(disk -> disk.files().values().stream())
+                        // A volume of the image may lie below the mount.
+                        .filter(file -> !file.isInContainer())
                         .noneMatch(file -> (file.path() + "/").startsWith(folder + "/"));
     }
 }

@@ -64,7 +64,11 @@ record SettingCause(String title, String sentence) {
                 cause("its reschedule delay is long", "Nomad waits for the reschedule delay of %s after a failure.");
             case UNLIMITED_RESTARTS, UNLIMITED_RESCHEDULE ->
                 cause("it runs out of attempts", "The restart and reschedule settings of %s let Nomad give up.");
-            case HOST_VOLUME, ALLOCATION_MOUNT ->
+            case ALLOCATION_MOUNT ->
+                cause(
+                        "its data is not on its ephemeral_disk",
+                        "The data of %s is in a container, and only the allocation's directory migrates.");
+            case HOST_VOLUME ->
                 cause("it needs a volume", "The data of %s is in a container, and each start makes a new one.");
             case EPHEMERAL_DISK ->
                 cause(

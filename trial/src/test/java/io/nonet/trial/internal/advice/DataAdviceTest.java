@@ -13,6 +13,7 @@ import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class DataAdviceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             VOLUME | 'VolumeMounts':[{'Volume':'state','Destination':'/srv/state'}]                   | volume = "state" destination = "/db"
+            VOLUME | 'A':1},{'Name':'backup','VolumeMounts':[{'Volume':'state','Destination':'/in'}]  | task "db" { volume_mount { volume = "state"
             VOLUME | 'A':1                                                                            | volume = "state" destination = "/db"
             'A':1  | 'Config':{'volumes':['/srv/shop:/srv/state']}                                    | volumes = ["/srv/shop:/db"]
             'A':1  | 'Config':{'mount':[{'type':'bind','source':'/srv/shop','target':'/srv/state'}]}  | source = "/srv/shop" target = "/db"
@@ -102,6 +104,16 @@ class DataAdviceTest {
     void aVolumeForSomethingElseStaysWhereItIs(String mount) {
         assertThat(lines(withTask("VOLUME", "'VolumeMounts':[{'Volume':'state'," + mount + "}]"), IN_CONTAINER, true))
                 .contains("volume \"g-data\"");
+    }
+
+    @Test
+    void aMountIsIdleIfAVolumeOfTheImageTakesAllThatIsWrittenBelowIt() {
+        Group group = withTask("VOLUME", "'VolumeMounts':[{'Volume':'state','Destination':'/db'}]");
+
+        assertThat(Stream.of(Place.UNNAMED_VOLUME, Place.VOLUME))
+                .map(place -> disk("old", place, "any", "/db/data/wal a"))
+                .map(disk -> IdleVolume.in(group, replaced(disk, disk)).size())
+                .containsExactly(1, 0);
     }
 
     private static Group withTask(String ofGroup, String ofTask) {
