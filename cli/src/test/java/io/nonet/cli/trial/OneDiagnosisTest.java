@@ -93,7 +93,7 @@ class OneDiagnosisTest {
     void aGapAllowsNoPassInAnyOutputUntilItIsAccepted() throws Exception {
         TrialResult result = TestingResults.endedBefore(
                 List.of(), survivedWith(FindingType.UNMOUNTED_VOLUME.finding("Nothing is at /data.")));
-        JobResults open = inRepository(result, "");
+        JobResults open = inRepository(result, "").results();
 
         assertAllAgree(result);
         assertThat(result.survived()).isFalse();
@@ -104,7 +104,8 @@ class OneDiagnosisTest {
                         .asText())
                 .isEqualTo("error");
 
-        JobResults accepted = inRepository(result, "    accept: {finding: unmounted-volume, reason: So.}");
+        JobResults accepted = inRepository(result, "    accept: {finding: unmounted-volume, reason: So.}")
+                .results();
         assertThat(ExitCode.of(accepted)).isEqualTo(ExitCode.OK);
         assertThat(RepositoryJunitXml.write(accepted.report()))
                 .contains("<skipped")
