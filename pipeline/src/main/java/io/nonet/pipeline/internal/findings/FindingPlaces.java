@@ -70,8 +70,9 @@ record FindingPlaces(
         return new FindingPlaces(root, folder, List.of(), areTemplates, Optional.of(ofEntry()), changes);
     }
 
+    /** A rehearsal may have only Nonet's own job, which is in no file. */
     private Place ofEntry() {
-        return entry.orElseGet(() -> new Place(files().get(0), 1));
+        return entry.orElseGet(() -> new Place(files().stream().findFirst().orElse("."), 1));
     }
 
     private String fromRoot(Path path) {
