@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.round.Group;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
@@ -26,7 +27,9 @@ final class LuckyRestart implements Rule<GroupFacts> {
                     .filter(one -> one.task().equals(task.name()))
                     .toList();
             for (TemplateBlock template : task.templates()) {
+                // Without a delay the worst moment has come, so a task beside others is not one that answers.
                 if (template.changeMode().equals("restart")
+                        && (!template.longestDelay().isZero() || surelyAnswers(facts.group, task))
                         && areWithin(template.longestDelay().plus(MOMENT), restarts)) {
                     report.add(
                             FindingType.LUCKY_RESTART,
@@ -37,6 +40,10 @@ final class LuckyRestart implements Rule<GroupFacts> {
                 }
             }
         }
+    }
+
+    private static boolean surelyAnswers(Group group, TaskBlock task) {
+        return !task.services().isEmpty() || group.mainTasks().allMatch(task::equals);
     }
 
     /** Restarts that are further apart had a cause each, such as agents that restarted in turn. */

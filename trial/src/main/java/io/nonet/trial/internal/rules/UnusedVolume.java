@@ -23,7 +23,7 @@ final class UnusedVolume implements Rule<GroupFacts> {
                 String instead = ". The task created " + Phrases.some(empty.instead())
                         + " instead, which each restart discards.";
                 report.add(UNUSED_VOLUME, task, text + instead);
-            } else if (facts.data.hasLeftItsVolumes) {
+            } else if (facts.data.hasLeftItsVolumes && !empty.isOnlyItsDisk()) {
                 report.add(
                         FindingType.STRANDED_VOLUME,
                         task,

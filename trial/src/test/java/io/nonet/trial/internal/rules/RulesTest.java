@@ -398,6 +398,16 @@ class RulesTest {
     }
 
     @Test
+    void aHelperThatRestartsEverywhereAtOnceWithoutAFailedRequestIsNoGap() {
+        JobTried result = calm().group(
+                        "'Tasks':[{'Name':'web'},{'Name':'t','Templates':[{'Splay':0,'EmbeddedTmpl':'{{ key `a` }}'}]}]")
+                .events(RENDERED, RENDERED)
+                .verdict();
+
+        assertThat(result.findings()).map(Finding::id).doesNotContain("lucky-restart");
+    }
+
+    @Test
     void aRuleSupersedesAnotherOnlyForItsOwnPart() {
         JobTried result = crash().saw(CRASHED)
                 .beside(task(DELAY))
