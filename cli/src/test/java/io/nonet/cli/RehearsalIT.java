@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -15,6 +16,8 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes whose outcome is known, one of each kind. */
 class RehearsalIT {
@@ -109,6 +112,27 @@ class RehearsalIT {
         assertThat(folder.resolve("runs"))
                 .satisfiesAnyOf(runs -> assertThat(runs).doesNotExist(), runs -> assertThat(runs)
                         .isDirectoryNotContaining("glob:**rehearse-desk"));
+    }
+
+    /** A file that is added to today's, and the line at which its agent refuses it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            consul-more.json      | {~"limits": {"rpc_rate": 400},~}                                        | 3
+            consul-more.hcl       | log_level = "INFO"~limits { rpc_rates = 400 }                           | 2
+            nomad-client-more.hcl | client {~gc_max_allocs = 60~node_max_allocs = 50~}                      | 3
+            nomad-client-more.hcl | client { gc_max_allocs = 60 }~plugin "exec" {~config { no_pivot = true }~} | 3
+            """)
+    void theAgentsOwnProgramJudgesTheText(String file, String text, int line) throws Exception {
+        write("next", SERVER, CLIENT);
+        for (String files : List.of("today", "next")) {
+            Files.writeString(
+                    folder.resolve(files + "/consul-server.hcl"),
+                    "data_dir = \"/opt/consul\"\nserver = true\nbootstrap_expect = 1");
+        }
+        Files.writeString(folder.resolve("next").resolve(file), text.replace('~', '\n'));
+
+        assertThat(nonet(ExitCode.FAILED, "rehearse", "--like", "today", "--to", "next", "--dry-run"))
+                .contains(file + ":" + line);
     }
 
     @Test

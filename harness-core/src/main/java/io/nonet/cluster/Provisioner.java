@@ -102,8 +102,8 @@ public interface Provisioner {
     /**
      * Has the agents' programs check the files of a topology that is {@linkplain io.nonet.topology.TopologyBuilder#like like yours}.
      *
-     * @return a sentence for each agent that does not know some keys; none if this provisioner has checked the same before, or cannot
-     * @throws io.nonet.topology.TopologyException if an agent refuses settings that the nodes would get
+     * @return a sentence for each value that only the default version may refuse; none if this provisioner has checked the same before, or cannot
+     * @throws io.nonet.topology.TopologyException if an agent would not start with them
      * @throws EnvironmentUnusableException if an image is missing
      */
     default List<String> validateOnce(Topology topology) {

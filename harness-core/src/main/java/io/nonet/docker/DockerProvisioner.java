@@ -465,10 +465,11 @@ public final class DockerProvisioner implements Provisioner {
         List<String> warnings = new ArrayList<>();
         for (Versions versions :
                 topology.nodes().stream().map(topology::versions).distinct().toList()) {
-            Optional<List<Object>> files = topology.like().map(like -> List.of(like.notes(), versions));
+            Optional<List<Object>> files =
+                    topology.like().map(like -> List.of(like.notes(), like.withheld(), versions));
             if (files.isPresent() && !validated.contains(files.get())) {
                 try (LoneMachine lone = loneMachine(versions)) {
-                    warnings.addAll(AgentValidation.refusedKeys(lone.machine(), versions, topology));
+                    warnings.addAll(AgentValidation.requireAccepted(lone.machine(), versions, topology));
                 }
                 validated.add(files.get());
             }

@@ -38,8 +38,35 @@ public final class ConfigurationReader {
     private boolean valueIsNext;
     private int line = 1;
 
-    /** An object or a list, with the values in a list so far, and the number of settings before it. */
-    private record Level(List<String> path, boolean list, int line, List<String> values, int before) {}
+    private final List<Piece> pieces = new ArrayList<>();
+    /** The positions of the first of the keys, and of the current token. */
+    private int keyStart;
+
+    private int tokenStart;
+    private int tokenEnd;
+
+    /**
+     * An object or a list, with the values in a list so far, and the number of settings before it.
+     *
+     * @param start the position of its first key; negative if it has none
+     */
+    private record Level(List<String> path, boolean list, int line, List<String> values, int before, int start) {}
+
+    /**
+     * A part of the text, from its first character to behind its last.
+     *
+     * @param setting for a text value it has that value; for a key with its whole value or block it has none
+     */
+    record Piece(AgentSetting setting, int start, int end) {
+        boolean isValue() {
+            return setting.form() == Form.TEXT;
+        }
+    }
+
+    /** The inner ones come before those around them. */
+    static List<Piece> pieces(String file, String text) {
+        return List.copyOf(new ConfigurationReader(file, text).pieces);
+    }
 
     /**
      * All blocks and keys, in the order of the text. A list of objects counts as several blocks, and {@code null} as no value.
@@ -53,13 +80,15 @@ public final class ConfigurationReader {
     private ConfigurationReader(String file, String text) {
         this.file = file;
         this.lexer = new HclLexer(text, 0, text.stripLeading().startsWith("{") ? Dialect.JSON : Dialect.HCL1);
-        open.push(new Level(List.of(), false, 1, List.of(), 0));
+        open.push(new Level(List.of(), false, 1, List.of(), 0, -1));
         for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
             String read = token.kind() == Kind.OPENING ? string(token.text()) : token.text();
             if (read.matches("[\n},]")) {
                 endHoles();
             }
             if (!token.isBlank() && !read.equals(",")) {
+                tokenStart = token.start();
+                tokenEnd = tokenStart + read.length();
                 token(read);
             }
             line += (int) read.chars().filter(c -> c == '\n').count();
@@ -110,6 +139,9 @@ public final class ConfigurationReader {
             if (token.startsWith("<<")) {
                 value(Form.TEXT, token.substring(token.indexOf('\n') + 1, token.lastIndexOf('\n') + 1));
             } else if (token.equals("null")) {
+                if (!inList()) {
+                    member(path(), line, keyStart);
+                }
                 endOfValue();
             } else {
                 value(Form.LITERAL, token);
@@ -137,6 +169,7 @@ public final class ConfigurationReader {
         if (!keys.isEmpty()) {
             found.add(new AgentSetting(path(), Form.BLOCK, List.of(), file, line));
         }
+        keyStart = keys.isEmpty() ? tokenStart : keyStart;
         keys.add(word);
     }
 
@@ -156,12 +189,20 @@ public final class ConfigurationReader {
     }
 
     private void value(Form form, String text) {
+        if (form == Form.TEXT) {
+            pieces.add(new Piece(new AgentSetting(path(), form, List.of(text), file, line), tokenStart, tokenEnd));
+        }
         if (inList()) {
             open.element().values().add(text);
         } else {
+            member(path(), line, keyStart);
             found.add(new AgentSetting(path(), form, List.of(text), file, line));
         }
         endOfValue();
+    }
+
+    private void member(List<String> path, int firstLine, int start) {
+        pieces.add(new Piece(new AgentSetting(path, Form.BLOCK, List.of(), file, firstLine), start, tokenEnd));
     }
 
     private void open(boolean list) {
@@ -172,7 +213,7 @@ public final class ConfigurationReader {
         if (!list && !path.isEmpty()) {
             found.add(new AgentSetting(path, Form.BLOCK, List.of(), file, line));
         }
-        open.push(new Level(path, list, line, new ArrayList<>(), found.size()));
+        open.push(new Level(path, list, line, new ArrayList<>(), found.size(), keys.isEmpty() ? -1 : keyStart));
         endOfValue();
     }
 
@@ -181,6 +222,9 @@ public final class ConfigurationReader {
             throw wrong("a key and its value", "a closing bracket");
         }
         Level closed = open.pop();
+        if (closed.start() >= 0) {
+            member(closed.path(), closed.line(), closed.start());
+        }
         if (list && closed.before() == found.size()) {
             found.add(new AgentSetting(closed.path(), Form.LIST, closed.values(), file, closed.line()));
         }

@@ -9,7 +9,6 @@ import io.nonet.topology.internal.AgentProfiles.Profile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +112,7 @@ public record DerivedCluster(
                 acl,
                 hasConnect(consuls),
                 isOn(nomads, "vault.enabled"),
-                new AgentProfiles(folder, profiles, List.copyOf(remarks.notes), withheld(nodes, filter, files)));
+                new AgentProfiles(folder, profiles, List.copyOf(remarks.notes), withheld(nodes, filter)));
     }
 
     /** The larger one of both systems. */
@@ -209,20 +208,18 @@ public record DerivedCluster(
         return nodes;
     }
 
-    private static Withheld withheld(
-            Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter, List<AgentFile> files) {
+    private static Withheld withheld(Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter) {
         Map<String, Map<String, String>> values = new LinkedHashMap<>();
         nodes.forEach(
                 (node, machine) -> machine.nomad().ifPresent(nomad -> values.put(node.name(), filter.withheld(nomad))));
-        Map<Agent, List<AgentSetting>> keys = new EnumMap<>(Agent.class);
-        files.forEach(file ->
-                keys.computeIfAbsent(file.agent(), any -> new ArrayList<>()).addAll(KeyCheck.doubtful(file)));
+        Map<String, List<AgentText>> texts = new LinkedHashMap<>();
         Map<String, List<AgentSetting>> stated = new LinkedHashMap<>();
-        nodes.forEach((node, machine) -> machine.agents()
-                .forEach(user -> stated.put(
-                        user.agent().label() + " " + node.name(),
-                        user.settings().all())));
-        return new Withheld(values, keys, stated);
+        nodes.forEach((node, machine) -> machine.agents().forEach(user -> {
+            String name = Withheld.nameOf(user.agent(), node);
+            texts.put(name, user.files().stream().map(AgentFile::text).toList());
+            stated.put(name, user.settings().all());
+        }));
+        return new Withheld(values, texts, stated);
     }
 
     /** @param policy Consul's default one if the files have ACLs. Else {@code --acl} brings its own */

@@ -16,12 +16,12 @@ import java.util.function.UnaryOperator;
  *
  * @param values for each derived node by its name: masked metadata, and a {@link Hole} for each name that a template lacks. Their keys are
  *     such as {@code client.meta.zone} and {@code datacenter}
- * @param doubtfulKeys those that only the agent itself can tell from a typo, without their values
- * @param stated all settings of each kind of agent, by its label and the name of its first node
+ * @param texts the files of each kind of agent, by its label and the name of its first node
+ * @param stated all their settings, by the same
  */
 public record Withheld(
         Map<String, Map<String, String>> values,
-        Map<Agent, List<AgentSetting>> doubtfulKeys,
+        Map<String, List<AgentText>> texts,
         Map<String, List<AgentSetting>> stated) {
     /** Begins the value that a node has in place of masked metadata. */
     public static final String MASK = "replaced-by-nonet";
@@ -44,13 +44,20 @@ public record Withheld(
 
     public Withheld {
         values = Map.copyOf(values);
-        doubtfulKeys = Map.copyOf(doubtfulKeys);
+        texts = Map.copyOf(texts);
         stated = Map.copyOf(stated);
     }
 
     List<AgentSetting> stated(AgentProfiles.Profile profile) {
-        return stated.getOrDefault(
-                profile.agent().label() + " " + profile.nodes().get(0).name(), List.of());
+        return stated.getOrDefault(nameOf(profile.agent(), profile.nodes().get(0)), List.of());
+    }
+
+    List<AgentText> texts(AgentProfiles.Profile profile) {
+        return texts.getOrDefault(nameOf(profile.agent(), profile.nodes().get(0)), List.of());
+    }
+
+    static String nameOf(Agent agent, NodeSpec node) {
+        return agent.label() + " " + node.name();
     }
 
     /** The same cluster, whose clients have the chosen values. */

@@ -1,37 +1,34 @@
 package io.nonet.cluster.internal.validation;
 
-import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.KeyCheck;
-import io.nonet.topology.internal.NodeFiles;
-import java.time.Duration;
+import io.nonet.topology.internal.TextCheck;
+import io.nonet.topology.internal.TextCheck.Reason;
+import io.nonet.topology.internal.TextCheck.Refusal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Has Consul and Nomad validate the files of {@code --like}, on a machine without a network. */
 public final class AgentValidation {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
-    private static final String FOLDER = "/tmp/validate";
-
     private AgentValidation() {}
 
     /**
-     * A sentence for each agent that would refuse keys of the files. The cluster still launches, since these reach no node.
+     * Checks the files before a launch. The default version is not the user's, so it need not have the keys and values of theirs. Those
+     * reach no node.
      *
      * @param machine has the programs of these versions; the nodes with others are left out
-     * @throws TopologyException if an agent refuses settings that the nodes would get
+     * @return a sentence for each such value
+     * @throws TopologyException if an agent would not start for another reason
      */
-    public static List<String> refusedKeys(Machine machine, Versions versions, Topology topology) {
+    public static List<String> requireAccepted(Machine machine, Versions versions, Topology topology) {
         List<String> warnings = new ArrayList<>();
         for (Agent agent : topology.agents()) {
             List<NodeSpec> nodes = topology.nodes(agent).stream()
@@ -40,56 +37,54 @@ public final class AgentValidation {
             if (nodes.isEmpty()) {
                 continue;
             }
-            String wouldNot = agent.title() + " " + versions.of(agent) + " would not start with ";
-            KeyCheck check = new KeyCheck(topology, agent, files -> run(machine, agent, versions.of(agent), files));
-            check.refusedValues(nodes).ifPresent(words -> {
+            InstalledAgent program = new InstalledAgent(machine, agent, versions.of(agent));
+            String wouldNot = agent.title() + " " + program.version() + " would not start with this";
+            List<String> errors = new ArrayList<>();
+            for (Refusal refusal : refusals(program, topology)) {
+                if (refusal.reason() == Reason.SYNTAX || refusal.reason() == Reason.UNKNOWN_KEY) {
+                    errors.add(refusal.text());
+                } else if (refusal.reason() == Reason.VALUE) {
+                    boolean isDefault = program.version().equals(Versions.DEFAULT.of(agent));
+                    (isDefault ? warnings : errors).add((isDefault ? wouldNot + ": " : "") + refusal.text());
+                }
+            }
+            if (errors.isEmpty()) {
+                new KeyCheck(topology, agent, program).refusedValues(nodes).ifPresent(errors::add);
+            }
+            if (!errors.isEmpty()) {
                 throw new TopologyException(
-                                topology.like().orElseThrow().folder(), "settings that the agent accepts", words)
-                        .saying(wouldNot + "this. Correct it:", List.of(words));
-            });
-            List<String> keys = check.refusedKeys();
-            if (!keys.isEmpty()) {
-                warnings.add(wouldNot + "this file, since it does not know these keys: " + String.join(", ", keys));
+                                topology.like().orElseThrow().folder(),
+                                "settings that the agent accepts",
+                                errors.get(0))
+                        .saying(wouldNot + ". Correct it:", errors);
             }
         }
         return warnings;
     }
 
     /**
-     * Why an agent would not start with the user's files, for whatever reason.
+     * Why an agent would not start with the next files, or as the next version. What it says against today's as well is not blamed on new
+     * files.
      *
-     * @param machine has the program of the topology's version
-     * @param counts which refused keys do
+     * @param machine has the program of the next version
      */
-    public static Optional<String> refusal(Machine machine, Agent agent, Topology topology, Predicate<String> counts) {
-        String version = topology.versions().of(agent);
-        KeyCheck check = new KeyCheck(topology, agent, files -> run(machine, agent, version, files));
-        String keys = check.refusedKeys().stream()
-                .filter(key -> counts.test(key.substring(key.lastIndexOf(' ') + 1)))
-                .collect(Collectors.joining(", "));
-        return (keys.isEmpty()
-                        ? check.refusedValues(topology.nodes(agent))
-                                .or(() -> counts.test("ports") ? check.refusedPorts() : Optional.empty())
-                        : Optional.of("it does not know these keys: " + keys))
-                .map(words -> agent.title() + " " + version + " would not start with "
-                        + topology.like().orElseThrow().folder() + ": " + words);
+    public static Optional<String> refusal(Machine machine, Agent agent, AgentChange change) {
+        Topology next = change.to();
+        InstalledAgent program =
+                new InstalledAgent(machine, agent, next.versions().of(agent));
+        List<Refusal> refusals = new ArrayList<>(refusals(program, next));
+        if (!refusals.isEmpty() && !change.changesVersion(agent)) {
+            List<Refusal> today = refusals(program, change.from());
+            refusals.removeIf(one -> today.stream().anyMatch(old -> old.words().equals(one.words())));
+        }
+        return (refusals.isEmpty()
+                        ? new KeyCheck(next, agent, program).refusedValues(next.nodes(agent))
+                        : Optional.of(refusals.stream().map(Refusal::text).collect(Collectors.joining("; "))))
+                .map(words -> agent.title() + " " + program.version() + " would not start with "
+                        + next.like().orElseThrow().folder() + ": " + words);
     }
 
-    private static Optional<String> run(Machine machine, Agent agent, String version, Map<String, String> files) {
-        String program = "/opt/" + agent.label() + "/" + version + "/" + agent.label();
-        machine.run(LIMIT, "cannot remove the files of a validation", List.of("rm", "-rf", FOLDER));
-        machine.write(files.entrySet().stream()
-                .map(file -> new MachineFile(FOLDER + "/" + file.getKey(), file.getValue(), NodeFiles.SECRET))
-                .toList());
-        ExecResult result = machine.exec(
-                LIMIT,
-                agent == Agent.CONSUL
-                        ? List.of(program, "validate", "-quiet", FOLDER)
-                        : List.of(program, "config", "validate", FOLDER));
-        return result.succeeded()
-                ? Optional.empty()
-                : Optional.of((result.stdout() + result.stderr())
-                        .replaceAll("(?m)^WARNING.*", "")
-                        .replace(FOLDER + "/", ""));
+    private static List<Refusal> refusals(InstalledAgent program, Topology topology) {
+        return TextCheck.refusals(topology.like().orElseThrow(), program.agent(), program);
     }
 }

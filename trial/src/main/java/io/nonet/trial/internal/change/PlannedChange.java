@@ -5,7 +5,6 @@ import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.cluster.internal.validation.AgentValidation;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.topology.Agent;
 import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.AgentChange.Difference;
 import java.nio.file.Path;
@@ -52,24 +51,17 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot) {
     }
 
     /**
-     * Why an agent would not start after the change. A key that it refuses today as well is not blamed on new files.
+     * Why an agent would not start after the change.
      *
      * @param machine has the programs of the next versions
      */
     public Optional<String> refusal(Machine machine) {
         List<String> refusals = agents.to().agents().stream()
                 .filter(any -> agents.to().like().isPresent())
-                .flatMap(agent ->
-                        AgentValidation.refusal(machine, agent, agents.to(), key -> isChanged(agent, key)).stream())
+                .flatMap(agent -> AgentValidation.refusal(machine, agent, agents).stream())
                 .toList();
         return refusals.isEmpty()
                 ? Optional.empty()
                 : Optional.of(refusals.stream().collect(Collectors.joining("\n")));
-    }
-
-    private boolean isChanged(Agent agent, String key) {
-        return agents.changesVersion(agent)
-                || agents.differences().stream()
-                        .anyMatch(one -> one.agent() == agent && (one.key() + ".").startsWith(key + "."));
     }
 }

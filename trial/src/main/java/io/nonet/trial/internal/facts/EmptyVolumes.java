@@ -21,13 +21,15 @@ public record EmptyVolumes(String task, List<String> paths, List<String> instead
                         .flatMap(disk -> disk.files().values().stream())
                         .anyMatch(file -> file.place() == Disk.Place.LOCAL);
         // A disk that follows its instance needs no data once the user has named the files that are written.
-        boolean writesToCache =
-                disks.stream().flatMap(disk -> disk.files().values().stream()).anyMatch(file -> limits.isInCache(file.path()));
+        boolean writesToCache = disks.stream()
+                .flatMap(disk -> disk.files().values().stream())
+                .anyMatch(file -> limits.isInCache(file.path()));
         return seen.group()
                 .mainTasks()
                 .map(task -> of(task.name(), disks, limits))
                 .filter(one -> !one.paths().isEmpty() && !usesItsDisk)
-                .filter(one -> !(writesToCache && one.isOnlyItsDisk() && one.instead().isEmpty()))
+                .filter(one ->
+                        !(writesToCache && one.isOnlyItsDisk() && one.instead().isEmpty()))
                 .toList();
     }
 

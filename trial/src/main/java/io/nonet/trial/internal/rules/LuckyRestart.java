@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.round.Group;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
@@ -8,6 +7,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.TemplateAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.TaskEvent;
+import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.List;
 

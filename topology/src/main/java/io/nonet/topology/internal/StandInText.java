@@ -1,0 +1,106 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.internal.ConfigurationReader.Piece;
+import io.nonet.topology.internal.SettingTable.Row;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A file of the user's for an agent's own parser. The values of the site and the words of comments are replaced in place, and all else stays
+ * on its line as it was written. It lacks the settings that a template leaves open.
+ *
+ * @param name for the agent, which tells JSON from HCL by it
+ */
+record StandInText(AgentText source, String name, String text) {
+    static StandInText of(Agent agent, int number, AgentText source, StandInValues values) {
+        StandInText whole = new StandInText(source, "file-%03d.%s".formatted(number, ending(source)), source.text());
+        StandInText known = whole.without(member -> whole.isOpen(agent, member));
+        StringBuilder text = new StringBuilder(HclLexer.tokens(known.text, known.dialect())
+                .map(token -> token.isComment() ? token.text().replaceAll("[^\\n#/*]", "x") : token.text())
+                .collect(Collectors.joining()));
+        List<Piece> lastFirst = new ArrayList<>(ConfigurationReader.pieces(source.file(), text.toString()));
+        lastFirst.sort(Comparator.comparingInt(piece -> -piece.start()));
+        for (Piece piece : lastFirst) {
+            Optional.of(piece.setting())
+                    .filter(any -> piece.isValue())
+                    .flatMap(values::of)
+                    .ifPresent(value -> text.replace(
+                            piece.start(),
+                            piece.end(),
+                            '"'
+                                    + value
+                                    + '"'
+                                    + text.substring(piece.start(), piece.end()).replaceAll("[^\\n]", "")));
+        }
+        return new StandInText(source, whole.name, text.toString());
+    }
+
+    private static String ending(AgentText source) {
+        boolean isJson = source.path().matches("(?s).*\\.json(\\.\\w+)?")
+                || (!source.path().contains(".hcl") && source.text().strip().startsWith("{"));
+        return isJson ? "json" : "hcl";
+    }
+
+    private HclLexer.Dialect dialect() {
+        return text.stripLeading().startsWith("{") ? HclLexer.Dialect.JSON : HclLexer.Dialect.HCL1;
+    }
+
+    /** A block of the site is left out as a whole, since its parts need each other. A path gets a stand-in. */
+    private boolean isOpen(Agent agent, Piece member) {
+        Optional<Row> row = SettingTable.find(agent, member.setting());
+        String written = text.substring(member.start(), member.end());
+        int first = member.setting().line();
+        int lines = (int) written.lines().count();
+        boolean isWhole = row.filter(one -> one.treatment() == SettingTable.Treatment.REPLACED)
+                        .isPresent()
+                || !written.contains("{");
+        if (Hole.isIn(member.setting().key())
+                || !source.line(first).conditions().isEmpty()) {
+            return true;
+        }
+        boolean isUnsure = source.lines().stream().skip(first - 1).limit(lines).anyMatch(line -> !line.conditions()
+                .isEmpty());
+        boolean isPath = row.filter(one -> one.detail().equals("paths")).isPresent()
+                && member.setting().key().matches(".*(path|dir|file)");
+        return isWhole && (isUnsure || (Hole.isIn(written) && !isPath));
+    }
+
+    /** Each key with its value or block, the inner ones first. */
+    List<Piece> members() {
+        return pieces().stream().filter(piece -> !piece.isValue()).toList();
+    }
+
+    List<Piece> pieces() {
+        return ConfigurationReader.pieces(source.file(), text);
+    }
+
+    /** The same with spaces in place of some members and their commas. */
+    StandInText without(Predicate<Piece> isLeftOut) {
+        StringBuilder rest = new StringBuilder(text);
+        for (Piece member : members().stream().filter(isLeftOut).toList()) {
+            int start = member.start();
+            int end = member.end();
+            String after = rest.substring(end);
+            String before = rest.substring(0, start).stripTrailing();
+            if (after.stripLeading().startsWith(",")) {
+                end += after.indexOf(',') + 1;
+            } else if (before.endsWith(",") && dialect() == HclLexer.Dialect.JSON) {
+                start = before.length() - 1;
+            }
+            for (int i = start; i < end; i++) {
+                rest.setCharAt(i, rest.charAt(i) == '\n' ? '\n' : ' ');
+            }
+        }
+        return new StandInText(source, name, rest.toString());
+    }
+
+    /** In the user's file, for a line of this text. */
+    String place(int line) {
+        return source.file() + ":" + source.line(Math.max(1, line)).number();
+    }
+}
