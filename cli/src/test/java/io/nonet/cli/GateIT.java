@@ -160,7 +160,7 @@ class GateIT {
         assertThat(found.get("chosen")).startsWith("failed").contains("versions: {nomad: 1.7");
         assertThat(found.get("typo")).startsWith("failed").contains("comand", "\"line\":5");
         assertThat(found.get("needy")).startsWith("failed").contains("versions: {nomad: 1.11");
-        assertThat(found.get("standing-in")).startsWith("passed").contains("versions: {nomad: 1.11");
+        assertThat(found.get("standing-in")).startsWith("stand-ins only").contains("versions: {nomad: 1.11");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,18 +18,18 @@ class LayoutsIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --layout three --acl --plain-api | leader-election: 4 passed, node-drain: 7 passed
-            --layout single                  | leader-election: 2 passed, partition: 4 passed
-            --no-consul                      | leader-election: 2 passed, partition: 3 passed, node-drain: 1 passed
+            --layout three --acl --plain-api | 0 | leader-election: 4 passed; node-drain: 7 passed
+            --layout single                  | 2 | leader-election: 2 inconclusive, 2 passed; partition: 2 inconclusive, 4 passed
+            --no-consul                      | 2 | leader-election: 2 inconclusive, 2 passed; partition: 3 inconclusive, 3 passed; node-drain: 6 inconclusive, 1 passed
             """)
-    void scenariosPass(String options, String results) throws Exception {
-        List<String> expected = List.of(results.split(", ", -1));
+    void scenariosPassUnlessTheLayoutLeavesTestsOut(String options, int exitCode, String results) throws Exception {
+        List<String> expected = List.of(results.split("; ", -1));
         List<String> words = new ArrayList<>(List.of("scenario", "run"));
         expected.forEach(result -> words.add(result.substring(0, result.indexOf(':'))));
         words.addAll(List.of(options.split(" ", -1)));
 
         TestingCommand command = TestingCommand.start(folder, words.toArray(String[]::new));
-        command.requireExit(ExitCode.OK, Duration.ofMinutes(20));
+        command.requireExit(exitCode, Duration.ofMinutes(20));
         assertThat(command.output()).content().contains(expected);
     }
 }

@@ -51,6 +51,12 @@ class RepositoryIT {
         }
         Files.writeString(folder.resolve("jobs/old.nomad"), JOB.replace("type =", "kind ="));
         run(ExitCode.OK, "init");
+        assertThat(run(ExitCode.FAILED, "try", "a"))
+                .as("its own program runs")
+                .content()
+                .contains("/opt/web");
+        Path file = folder.resolve("nonet.yaml");
+        Files.writeString(file, Files.readString(file).replace("\ndefaults:\n", "\ndefaults:\n  stand-ins: true\n"));
         git("init", "--quiet");
         git("add", "jobs", "nonet.yaml");
         git("-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "--quiet", "--message=all");
@@ -59,8 +65,8 @@ class RepositoryIT {
 
         assertThat(green.path("jobs"))
                 .extracting(job -> job.path("status").asText())
-                .containsExactly("accepted", "passed", "passed", "passed");
-        assertThat(launchesOfRuns()).containsExactlyInAnyOrder(true, false, false);
+                .containsExactly("accepted", "stand-ins only", "stand-ins only", "stand-ins only");
+        assertThat(launchesOfRuns()).containsExactlyInAnyOrder(true, true, false, false);
 
         Files.writeString(folder.resolve("jobs/b.nomad"), JOB.replace("port = \"http\"", "port = \"www\""));
         JsonNode red = json(run(ExitCode.FAILED, "try", "--changed", "HEAD", "--sarif", "out.sarif", "--json"));

@@ -44,6 +44,7 @@ import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -169,7 +170,7 @@ record ScenarioRunner(
                     ? scenario.lacks(source.getJavaMethod(), topology)
                     : List.of();
             if (!lacks.isEmpty()) {
-                leaveOut(scenario, topology, test.getDisplayName(), lacks, progress);
+                leaveOut(scenario, topology, test, lacks, progress);
             }
             return FilterResult.includedIf(lacks.isEmpty());
         };
@@ -179,9 +180,11 @@ record ScenarioRunner(
     private void leaveOut(
             ScenarioDescription scenario,
             Topology topology,
-            String test,
+            TestDescriptor descriptor,
             List<String> lacks,
             ScenarioProgress progress) {
+        String test = descriptor.getDisplayName();
+        String method = ((MethodSource) descriptor.getSource().orElseThrow()).getMethodName();
         String reason = "It was not run, since it needs " + String.join(", and ", lacks)
                 + ". Run the scenario on a cluster that has that.";
         progress.say(test + ": " + reason);
@@ -189,7 +192,7 @@ record ScenarioRunner(
                 context.workingDirectory(),
                 topology,
                 cluster,
-                scenario.name() + "-not-run",
+                scenario.test().getSimpleName() + "-" + method,
                 test,
                 0,
                 "./nonet scenario run " + scenario.name())) {
