@@ -29,7 +29,7 @@ class DifferencesPageTest {
 
             | difference | a result names it beside |
             |---|---|
-            | `consul-multiplier` | an election of Consul in a scenario. A trial gives the election of a lost or isolated leader the default timers |
+            | `consul-multiplier` | an election of Consul in a scenario. For a job that calls Consul, a trial gives the election of a lost or isolated leader the default timers |
             | `image-pull` | an outage in which a Docker task started on another client |
             | `raw-exec`, `bind-mounts` | a pass of a job that needs this setting |
 

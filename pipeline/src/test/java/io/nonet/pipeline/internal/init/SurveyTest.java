@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.init;
 
+import io.nonet.jobs.internal.settings.InputKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -66,6 +67,18 @@ class SurveyTest {
                 .isTrue();
         assertThat(accepted.covers("cannot-run", "start", "Failed to parse:\na/web.nomad:4,3-9: Unclosed block", ""))
                 .isFalse();
+    }
+
+    @Test
+    void onlyAJobWhoseImageIsOutOfReachGetsStandIns() throws IOException {
+        write("private.nomad", job(""));
+        write("public.nomad", job(""));
+
+        init();
+
+        assertThat(jobs())
+                .extracting(job -> job.settings().isOn(InputKeys.STAND_INS))
+                .containsExactly(true, false);
     }
 
     @Test
@@ -186,7 +199,7 @@ class SurveyTest {
                     throw new AssertionError("needs no Docker");
                 },
                 line -> {});
-        FirstFile first = new Survey(host, nomad, nomad, file -> List.of())
+        FirstFile first = new Survey(host, nomad, nomad, file -> file.name().contains("private") ? List.of("shop:1") : List.of())
                 .firstFile(FoundFiles.search(folder, List.of(folder)), Map.of(), any -> mayRender);
         write("nonet.yaml", first.text());
         return first;

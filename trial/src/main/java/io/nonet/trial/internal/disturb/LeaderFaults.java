@@ -55,7 +55,7 @@ final class LeaderFaults {
 
     /** Call it just before the leader is hit. Returns the wait for its successor, whose election has the vendor's timers. */
     static Runnable election(Stage stage, AgentSystem system, NodeSpec leader) {
-        if (system.agent() != Agent.CONSUL || !StockElection.isNeeded(stage.cluster)) {
+        if (system.agent() != Agent.CONSUL || !StockElection.isNeeded(stage)) {
             return () -> awaitSuccessor(stage, system, leader);
         }
         StockElection election = new StockElection(stage);

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.trial.internal.round.Group;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
@@ -37,8 +38,10 @@ final class StockElection {
         this.begin = cluster.timeline().nanos();
     }
 
-    static boolean isNeeded(Cluster cluster) {
-        return KnownDifference.CONSUL_MULTIPLIER.holdsOn(cluster.timeline());
+    /** A job that only registers services cannot tell how long an election takes: its own agent runs its checks. */
+    static boolean isNeeded(Stage stage) {
+        return stage.jobs.groups().stream().anyMatch(Group::callsConsul)
+                && KnownDifference.CONSUL_MULTIPLIER.holdsOn(stage.cluster.timeline());
     }
 
     private void slowDown(NodeSpec server) {

@@ -270,9 +270,14 @@ public record Group(
         return block.update().autoRevert().orElse(false);
     }
 
-    /** Whether anything in its file depends on Consul. A template in a file of the task may. */
+    /** Whether anything in its file depends on Consul. */
     public boolean usesConsul() {
-        return block.allServices().stream().anyMatch(service -> !service.isInNomad())
+        return block.allServices().stream().anyMatch(service -> !service.isInNomad()) || callsConsul();
+    }
+
+    /** Whether its tasks, templates or sidecars may ask Consul while they run. A template in a file of the task may. */
+    public boolean callsConsul() {
+        return !block.proxies().isEmpty()
                 || block.templates().stream().anyMatch(template -> template.isInFile() || template.readsConsul())
                 || block.tasks().stream()
                         .flatMap(task -> task.texts().get().stream())
