@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.init;
 
-import io.nonet.jobs.internal.settings.InputKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.jobs.internal.render.Program;
+import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobEntry;
@@ -199,7 +199,8 @@ class SurveyTest {
                     throw new AssertionError("needs no Docker");
                 },
                 line -> {});
-        FirstFile first = new Survey(host, nomad, nomad, file -> file.name().contains("private") ? List.of("shop:1") : List.of())
+        FirstFile first = new Survey(
+                        host, nomad, nomad, file -> file.name().contains("private") ? List.of("shop:1") : List.of())
                 .firstFile(FoundFiles.search(folder, List.of(folder)), Map.of(), any -> mayRender);
         write("nonet.yaml", first.text());
         return first;

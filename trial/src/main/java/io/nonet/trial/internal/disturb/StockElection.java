@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.trial.internal.round.Group;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
@@ -8,6 +7,7 @@ import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.List;
 

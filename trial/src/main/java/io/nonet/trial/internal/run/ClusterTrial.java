@@ -6,7 +6,6 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.values.SecretValues;
-import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
@@ -33,7 +32,6 @@ final class ClusterTrial {
     private final Agenda agenda;
     private final TrialCluster place;
     private final Cluster cluster;
-    private final Story story;
     private final ResultLog log;
 
     private final ClusterErrors errors;
@@ -60,7 +58,6 @@ final class ClusterTrial {
         this.cluster = place.start();
         this.log = new ResultLog(
                 request, agenda, place, cluster.topology(), () -> RefusedCalls.read(cluster), mayPutOff, recorder);
-        this.story = new Story(cluster.timeline());
         this.errors = new ClusterErrors(cluster);
         this.load = new JobsUnderLoad(request, agenda, place, cluster, log, errors);
     }

@@ -16,9 +16,7 @@ import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.Findings;
-import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.TestingGroups;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DataLossTest {
-    private static final Group GROUP = TestingGroups.group("'Count':1");
 
     /** The content of a file at the instance's start, before the disturbance, and in the replacement; empty if it is not there. */
     @ParameterizedTest
