@@ -63,6 +63,10 @@ public final class ConfigurationReader {
         }
     }
 
+    static Dialect dialectOf(String text) {
+        return text.stripLeading().startsWith("{") ? Dialect.JSON : Dialect.HCL1;
+    }
+
     /** The inner ones come before those around them. */
     static List<Piece> pieces(String file, String text) {
         return List.copyOf(new ConfigurationReader(file, text).pieces);
@@ -79,7 +83,7 @@ public final class ConfigurationReader {
 
     private ConfigurationReader(String file, String text) {
         this.file = file;
-        this.lexer = new HclLexer(text, 0, text.stripLeading().startsWith("{") ? Dialect.JSON : Dialect.HCL1);
+        this.lexer = new HclLexer(text, 0, dialectOf(text));
         open.push(new Level(List.of(), false, 1, List.of(), 0, -1));
         for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
             String read = token.kind() == Kind.OPENING ? string(token.text()) : token.text();

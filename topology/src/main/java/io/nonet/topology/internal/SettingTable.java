@@ -1,14 +1,8 @@
 package io.nonet.topology.internal;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.VersionRange;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,18 +64,14 @@ public final class SettingTable {
     private SettingTable() {}
 
     private static List<Row> load() {
-        try (InputStream table = requireNonNull(SettingTable.class.getResourceAsStream("agent-settings.tsv"))) {
-            return new String(table.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> row((line + "\t").split("\t", -1)))
-                    .sorted(Comparator.comparingInt(
-                                    (Row row) -> -AgentSetting.parts(row.key()).size())
-                            .thenComparing(row -> row.key().contains("*")))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading the table of the agents' settings", e);
-        }
+        return Resources.text(SettingTable.class, "agent-settings.tsv")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> row((line + "\t").split("\t", -1)))
+                .sorted(Comparator.comparingInt(
+                                (Row row) -> -AgentSetting.parts(row.key()).size())
+                        .thenComparing(row -> row.key().contains("*")))
+                .toList();
     }
 
     private static Row row(String[] columns) {

@@ -47,7 +47,7 @@ record StandInText(AgentText source, String name, String text) {
     }
 
     private HclLexer.Dialect dialect() {
-        return text.stripLeading().startsWith("{") ? HclLexer.Dialect.JSON : HclLexer.Dialect.HCL1;
+        return ConfigurationReader.dialectOf(text);
     }
 
     /** A block of the site is left out as a whole, since its parts need each other. A path gets a stand-in. */
@@ -72,11 +72,9 @@ record StandInText(AgentText source, String name, String text) {
 
     /** Each key with its value or block, the inner ones first. */
     List<Piece> members() {
-        return pieces().stream().filter(piece -> !piece.isValue()).toList();
-    }
-
-    List<Piece> pieces() {
-        return ConfigurationReader.pieces(source.file(), text);
+        return ConfigurationReader.pieces(source.file(), text).stream()
+                .filter(piece -> !piece.isValue())
+                .toList();
     }
 
     /** The same with spaces in place of some members and their commas. */
