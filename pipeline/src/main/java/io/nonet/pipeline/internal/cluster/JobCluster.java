@@ -38,14 +38,10 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
 
     /**
      * Refuses its keys.
+     * Agents' files give no consent to privileged tasks on this computer.
      *
      * @param when such as {@code with --cluster}
      */
-    public void requireNoOptions(String when) {
-        refuse(KEYS, when);
-    }
-
-    /** The same for a cluster whose clients the user has chosen. Agents' files give no consent to privileged tasks on this computer. */
     void requireNoOptions(Topology chosen, String when) {
         refuse(chosen.like().isPresent() ? List.of(SAVE_TOPOLOGY) : KEYS, when);
     }
