@@ -16,24 +16,22 @@
 <header class="verdict" id="head">
 <p class="badge" id="state" role="status">connecting</p>
 <h1>Cluster ${cluster}</h1>
-<p class="reason" id="problems"></p>
-<dl class="facts"><div><dt>Consul leader</dt><dd id="consul-leader">–</dd></div><div><dt>Nomad leader</dt><dd id="nomad-leader">–</dd></div><div><dt>Consul members</dt><dd id="members">–</dd></div><div><dt>Running allocations</dt><dd id="running">–</dd></div><div><dt>Active faults</dt><dd id="active-faults">–</dd></div><div><dt>Last update</dt><dd id="seen-at">–</dd></div></dl>
+<dl class="facts"><div><dt>Consul leader</dt><dd id="consul-leader">unknown</dd></div><div><dt>Nomad leader</dt><dd id="nomad-leader">unknown</dd></div><div><dt>Consul members</dt><dd id="members">unknown</dd></div><div><dt>Running allocations</dt><dd id="running">unknown</dd></div><div><dt>Active faults</dt><dd id="active-faults">unknown</dd></div><div><dt>Last update, UTC</dt><dd id="seen-at">–</dd></div></dl>
+<p class="reason" id="problems" tabindex="0"></p>
 </header>
 <main>
 <section aria-labelledby="h-faults"><h2 id="h-faults">Active faults</h2>
-<p class="tools"><button type="button" id="heal-all">Heal all faults</button> <output id="busy" aria-live="polite"></output></p>
-<p class="refused" id="refused" role="alert"></p>
-<ul class="faults" id="faults"></ul>
-<p class="reason" id="lost"></p>
+<div class="all"><button type="button" id="heal-all" disabled>Heal all faults</button> <div class="notes"><span class="refused" id="refused" role="alert"></span> <span class="refused" id="lost"></span> <output id="busy" aria-live="polite"></output></div></div>
+<ul class="faults" id="faults" tabindex="0"></ul>
 </section>
-<section aria-labelledby="h-nodes"><h2 id="h-nodes">Nodes</h2>
+<section aria-labelledby="h-nodes"><h2 id="h-nodes">Nodes <span class="age" id="nodes-age"></span></h2>
 <div class="cards" id="nodes"></div>
 </section>
-<section aria-labelledby="h-services"><h2 id="h-services">Services</h2>
+<section aria-labelledby="h-services"><h2 id="h-services">Services <span class="age" id="services-age"></span></h2>
 <p class="tools"><label>Calls from <select id="caller"></select></label> <label><input type="checkbox" id="spare-checks"> Spare health checks</label></p>
-<div id="services"></div>
+<div class="cards" id="services"></div>
 </section>
-<section aria-labelledby="h-allocations"><h2 id="h-allocations">Allocations</h2>
+<section aria-labelledby="h-allocations"><h2 id="h-allocations">Allocations <span class="age" id="allocations-age"></span></h2>
 <div class="scroll"><table><thead><tr><th scope="col">Job</th><th scope="col">Group</th><th scope="col">Allocation</th><th scope="col">Node</th><th scope="col">Desired</th><th scope="col">Status</th></tr></thead><tbody id="allocations"></tbody></table></div>
 </section>
 <section aria-labelledby="h-said"><h2 id="h-said">Activity</h2>

@@ -4,6 +4,7 @@
 @import io.nonet.reports.html.Survival
 @import io.nonet.reports.model.RequestStats.Counts
 @import io.nonet.reports.model.Narrative
+@import io.nonet.reports.model.RehearsalSummary
 @import io.nonet.reports.model.RunReport
 @import io.nonet.reports.model.RunReport.BoundedMeasurement
 @import io.nonet.reports.model.Words
@@ -13,6 +14,8 @@
 !{var end = run.endNanos();}
 !{var narrative = Narrative.ofPage(run);}
 !{var failures = Survival.otherFailures(run);}
+!{var rehearsal = RehearsalSummary.of(run);}
+!{var verdictWords = rehearsal.map(RehearsalSummary::result).orElse(run.ending().word());}
 !{var taskFiles = run.taskFiles();}
 <!DOCTYPE html>
 <html lang="en">
@@ -23,13 +26,13 @@
 <meta name="color-scheme" content="light dark">
 <meta name="referrer" content="no-referrer">
 <meta name="generator" content="nonet report">
-<title>${run.ending().word()} – ${narrative.title()}</title>
+<title>${verdictWords} – ${narrative.title()}</title>
 <style>$unsafe{assets.style()}</style>
 </head>
 <body data-end="${Words.plainSeconds(end)}">
 <a class="skip" href="#timeline">Skip to the timeline</a>
 <header class="verdict v-${run.ending().word()}">
-<p class="badge"><span aria-hidden="true">${Page.icon(run.ending().word())}</span> ${run.ending().word()}</p>
+<p class="badge"><span aria-hidden="true">${Page.icon(run.ending().word())}</span> ${verdictWords}</p>
 <h1>${narrative.title()}</h1>
 <p class="outcome">${narrative.outcome()}</p>
 @if(!narrative.reason().isEmpty())
@@ -77,15 +80,19 @@
 <p class="repeat"><span class="label">${run.ending().byHand() ? "Launched with:" : "Run it again:"}</span> <bdi><code id="command">${run.started().command()}</code></bdi> <button type="button" id="copy" hidden>Copy</button></p>
 </header>
 <nav aria-label="Sections">
-@if(!run.diagnosis().problems().isEmpty())<a href="#problems">Problems</a>@endif
+@if(rehearsal.isPresent())<a href="#change">Result</a> @if(!rehearsal.get().runbooks().isEmpty())<a href="#runbook">Runbook</a>@endif@elseif(!run.diagnosis().problems().isEmpty())<a href="#problems">Problems</a>@endif
 @if(!failures.isEmpty())<a href="#failures">Failures</a>@endif
 @if(!taskFiles.isEmpty())<a href="#tasks">Tasks</a>@endif
 <a href="#timeline">Timeline</a> <a href="#clients">Clients</a> @if(!run.commands().isEmpty())<a href="#commands">Commands</a> @endif<a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
 </nav>
 <main>
+@if(rehearsal.isPresent())
+@template.rehearsal(run = run, rehearsal = rehearsal.get())
+@else
 @template.problems(run = run)
 @if(!run.tried().isEmpty())
 @template.trial(run = run)
+@endif
 @endif
 @if(!failures.isEmpty())
 <section id="failures" aria-labelledby="h-failures">

@@ -1,220 +1,239 @@
 package io.nonet.cli;
 
+import static io.nonet.cli.DashboardTab.NO_FAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.docker.BrowserContainer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
-import org.openqa.selenium.ImmutableCapabilities;
-import org.openqa.selenium.StaleElementReferenceException;
-import org.openqa.selenium.WebDriverException;
-import org.openqa.selenium.remote.RemoteWebDriver;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
 
-/** {@code nonet up --dashboard} on a real cluster of three nodes: injects and heals faults with the buttons of its page in Chromium. */
+/** {@code nonet up --dashboard} on a real cluster: injects and heals faults with the buttons of its page in Chromium, and reads the page. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DashboardIT {
     private static final Duration LAUNCHED = Duration.ofMinutes(3);
-    private static final Duration SOON = Duration.ofMinutes(1);
     private static final String NAME = "panel-" + UUID.randomUUID().toString().substring(0, 8);
-    /** The element that the list of faults has while no fault is active. */
-    private static final String NO_FAULTS = "#faults .empty";
+    private static final String ADDRESS = "http://127.0.0.1:";
 
     @TempDir
     static Path folder;
 
     private static TestingCommand up;
-    private static URI address;
-    private static BrowserContainer container;
-    private static RemoteWebDriver driver;
+    private static DashboardTab page;
 
     @BeforeAll
-    static void launch() throws IOException {
+    static void launch() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("small.yaml"), """
                 consul-servers: 1
-                nomad-servers: 1
-                nomad-clients: 1
+                nomad-servers: 3
+                nomad-clients: 2
                 drivers: [raw_exec]
                 """);
         up = TestingCommand.start(folder, "up", "--name", NAME, "--config", "small.yaml", "--dashboard");
-        address = URI.create(up.line("http://127.0.0.1:", LAUNCHED));
-        container = BrowserContainer.start(NAME, "browser", List.of());
-        container.allow(address);
-        driver = new RemoteWebDriver(
-                container.driver().toURL(),
-                new ImmutableCapabilities(Map.of(
-                        "browserName",
-                        "chrome",
-                        "goog:chromeOptions",
-                        Map.of("args", List.of("--headless=new", "--window-size=1400,1200")))));
+        page = new DashboardTab(NAME, up.line(ADDRESS, LAUNCHED));
+        String job = Path.of("../examples/web.nomad.hcl").toAbsolutePath().toString();
+        nonet("cp", job, "nomad-server-0:/tmp/web.hcl");
+        nonet("exec", "nomad-server-0", "--", "nomad", "job", "run", "/tmp/web.hcl");
     }
 
     @AfterAll
     static void remove() throws IOException, InterruptedException {
         try {
-            if (driver != null) {
-                driver.quit();
+            if (page != null) {
+                page.close();
             }
         } finally {
-            if (container != null) {
-                container.close();
-            }
             up.end();
-            assertThat(TestingCommand.start(folder, "down", "--name", NAME).exitCode())
-                    .isEqualTo(ExitCode.OK);
+            nonet("down");
         }
+    }
+
+    @BeforeEach
+    void open() {
+        page.open();
     }
 
     @Test
     @Order(1)
-    void buttonsPauseAnAgentAndHealIt() throws IOException, InterruptedException {
-        open();
-        shows(NO_FAULTS, "");
-        shows("#state", "✓ ready");
+    void buttonsPauseAnAgentAndHealItAndStayWhereTheyAre() throws IOException, InterruptedException {
+        page.shows(NO_FAULTS, "");
+        page.shows("#state", "✓ ready");
+        Object places = page.places();
+        WebElement pause = page.button("nomad-client-0", "consul", "Pause");
 
-        press(card("nomad-client-0") + "//b[text()='consul']/..//button[text()='Pause']");
-        shows("#faults", "pause nomad-client-0/consul – ");
-        assertThat(driver.findElements(By.cssSelector(NO_FAULTS))).isEmpty();
-        shows("#nodes", "no answer");
-        shows("#said", "f1 confirmed: ");
+        pause.sendKeys(Keys.ENTER);
+        page.shows("#faults", "pause nomad-client-0/consul – ");
+        page.shows("#said", "f1 confirmed: ");
+        page.eventually(() -> assertThat(page.card("nomad-client-0").getText()).contains("no answer", "f1 pause"));
+        assertThat(page.card("nomad-client-1").getText()).doesNotContain("f1");
+        assertThat(page.places()).isEqualTo(places);
+        assertThat(page.driver.switchTo().activeElement()).isEqualTo(pause);
 
-        assertThat(text("#lost")).isEmpty();
-        assertThat(TestingCommand.start(folder, "exec", "--name", NAME, "nomad-client-0", "--", "sv", "cont", "consul")
-                        .exitCode())
-                .isEqualTo(ExitCode.OK);
-        shows("#lost", "f1 is no longer in place on nomad-client-0");
+        assertThat(page.text("#lost")).isEmpty();
+        nonet("exec", "nomad-client-0", "--", "sv", "cont", "consul");
+        page.shows("#lost", "f1 is no longer in place on nomad-client-0");
+        assertThat(page.places()).isEqualTo(places);
 
-        press("//*[@id='faults']//button[text()='Heal']");
-        shows(NO_FAULTS, "");
-        shows("#said", "f1 healed: ");
-        shows("#state", "✓ ready");
-        assertThat(text("#nodes")).doesNotContain("no answer");
+        page.driver.findElement(By.cssSelector("#faults button")).click();
+        page.shows(NO_FAULTS, "");
+        page.shows("#said", "f1 healed: ");
+        page.shows("#state", "✓ ready");
+        assertThat(page.text("#nodes")).doesNotContain("no answer", "f1");
     }
 
     @Test
     @Order(2)
-    void buttonsCutOffANodeAndHealEverything() {
-        open();
+    void aKilledClientHasTheProblemsOfNonetStatusAndARefusalStandsInItsCard() throws Exception {
+        page.button("nomad-client-1", "nomad", "Kill").click();
+        page.shows("#problems", "f2");
+        page.shows("#said", "f2 confirmed: ");
+        TestingCommand status = TestingCommand.start(folder, "status", "--name", NAME, "--json");
+        assertThat(status.exitCode()).isEqualTo(ExitCode.FAILED);
+        JsonNode problems =
+                new ObjectMapper().readTree(status.output().toFile()).path("problems");
+        List<String> told = new ArrayList<>();
+        problems.forEach(problem -> told.add(problem.asText()));
+        page.eventually(() -> assertThat(page.text("#problems").lines()).containsExactlyElementsOf(told));
 
-        press(card("nomad-client-0") + "//button[text()='Cut off']");
-        shows("#faults", "partition nomad-client-0 | consul-0,nomad-server-0 – ");
-        shows("#said", "f2 confirmed: ");
-        assertThat(text("#faults")).doesNotContain("not proved", "not confirmed");
+        page.button("nomad-client-1", "nomad", "Pause").click();
+        page.eventually(
+                () -> assertThat(refusalIn("nomad-client-1")).contains("f2").doesNotContain("--name"));
+        String seen = page.text("#seen-at");
+        page.eventually(() -> assertThat(page.text("#seen-at")).isNotEqualTo(seen));
+        assertThat(refusalIn("nomad-client-1")).contains("f2");
+        assertThat(refusalIn("nomad-client-0")).isEmpty();
 
-        press("//*[@id='heal-all']");
-        shows(NO_FAULTS, "");
-        shows("#said", "healed: 1 fault");
+        page.healAll();
+        page.shows("#state", "✓ ready");
+        page.eventually(() -> assertThat(page.card("nomad-client-1").getText()).contains("1 running"));
     }
 
     @Test
     @Order(3)
-    void refusesPagesWithoutTheToken() {
-        open();
+    void refusesPagesWithoutTheTokenUntilItsAddressIsPasted() {
         for (String given : List.of("", "#token=", "#token=wrong")) {
-            driver.executeScript("sessionStorage.clear()");
-            // The browser does not reload the page if only the fragment changes.
-            driver.get("about:blank");
-            driver.get(address.resolve("/" + given).toString());
-            shows("#state", "the token is missing or wrong");
-            assertThat(text("#nodes")).isEmpty();
+            page.driver.executeScript("sessionStorage.clear()");
+            page.driver.get("about:blank");
+            page.driver.get(page.address.resolve("/" + given).toString());
+            page.shows("#state", "the token is missing or wrong");
+            assertThat(page.text("#nodes")).isEmpty();
         }
-        open();
+        page.driver.get(page.address.toString());
+        page.shows("#nodes", "nomad-client-0");
+        page.driver.navigate().refresh();
+        page.shows("#state", "✓ ready");
+        assertThat(page.driver.getCurrentUrl()).doesNotContain("token");
+
         Object status =
-                driver.executeAsyncScript("fetch('/faults', {method: 'POST', headers: {'X-Nonet-Token': 'wrong'},"
+                page.driver.executeAsyncScript("fetch('/faults', {method: 'POST', headers: {'X-Nonet-Token': 'wrong'},"
                         + " body: '{\"action\":\"power-off\",\"node\":\"consul-0\"}'})"
                         + ".then(answer => arguments[arguments.length - 1](String(answer.status)))");
         assertThat(status).isEqualTo("403");
-        shows(NO_FAULTS, "");
-        assertThat(text("#busy")).isEmpty();
-        assertThat(driver.getCurrentUrl()).doesNotContain("token");
+        page.shows(NO_FAULTS, "");
+        assertThat(page.text("#busy")).isEmpty();
     }
 
     @Test
     @Order(4)
-    void pageCanBeReloaded() {
-        open();
-        driver.navigate().refresh();
+    void theAllocationsAreThoseOfTheLeaderAndADoubleClickInjectsOneFault() {
+        WebElement cut = page.button("nomad-server-0", "Cut off");
+        new Actions(page.driver).doubleClick(cut).perform();
+        page.shows("#said", "f3 confirmed: ");
+        page.eventually(() -> {
+            cut.click();
+            assertThat(refusalIn("nomad-server-0")).contains("f3");
+        });
+        assertThat(page.text("#active-faults")).isEqualTo("1");
+        assertThat(page.card("nomad-server-1").getText()).doesNotContain("f3");
 
-        shows("#nodes", "nomad-client-0");
-        shows("#state", "✓ ready");
-        assertThat(driver.getCurrentUrl()).doesNotContain("token");
+        page.button("nomad-client-1", "Power off").click();
+        page.eventually(() -> {
+            assertThat(allocationsOn("nomad-client-1")).anyMatch(row -> row.endsWith("lost"));
+            assertThat(allocationsOn("nomad-client-1")).noneMatch(row -> row.endsWith("running"));
+            assertThat(allocationsOn("nomad-client-0").stream().filter(row -> row.endsWith("run running")))
+                    .hasSize(2);
+        });
+        // A window cannot be that narrow.
+        assertThat(page.driver.executeScript(
+                        "document.documentElement.style.width = '390px';" + " return document.body.scrollWidth <= 390"))
+                .isEqualTo(true);
     }
 
     @Test
     @Order(5)
-    void errorMessageStaysAfterAnUpdate() {
-        open();
-        driver.executeScript("document.getElementById('heal-all').dataset.order = '{\"action\":\"nothing\"}'");
-        press("//*[@id='heal-all']");
-        shows("#refused", "expected isolate, pause");
-        String seen = text("#seen-at");
-        await("news").atMost(SOON).until(() -> !text("#seen-at").equals(seen));
+    void withoutALeaderTheAllocationsAreOld() {
+        page.shows("#running", "2");
+        Stream.of(1, 2, 0).forEach(server -> page.button("nomad-server-" + server, "nomad", "Kill")
+                .click());
 
-        assertThat(text("#refused")).contains("expected isolate, pause");
+        page.shows("#nomad-leader", "none");
+        page.eventually(() -> assertThat(page.text("#running")).matches("2, \\d+ s ago"));
+        assertThat(page.text("#allocations-age")).contains("ago");
     }
 
     @Test
     @Order(6)
-    void dashboardEndsWithItsCommandButTheClusterStays() throws IOException, InterruptedException {
-        open();
+    void theDashboardEndsWithItsCommandAndANewOneKnowsNoAllocationsAndSeesTheClusterGo() throws Exception {
         up.end();
 
         assertThat(up.said()).contains("the dashboard is closed");
-        shows("#state", "nonet dashboard has ended");
-        assertThatThrownBy(() -> new Socket(address.getHost(), address.getPort()).close())
+        page.shows("#state", "nonet dashboard has ended");
+        assertThat(page.button("consul-0", "Power off").isEnabled()).isFalse();
+        assertThatThrownBy(() -> new Socket(page.address.getHost(), page.address.getPort()).close())
                 .isInstanceOf(ConnectException.class);
-        // The cluster may not be ready again yet.
-        assertThat(TestingCommand.start(folder, "status", "--name", NAME).exitCode())
-                .isIn(ExitCode.OK, ExitCode.FAILED);
+
+        up = TestingCommand.start(folder, "dashboard", "--name", NAME);
+        page.close();
+        page = new DashboardTab(NAME, up.line(ADDRESS, LAUNCHED));
+        page.open();
+        assertThat(page.text("#running")).isEqualTo("unknown");
+        assertThat(page.text("#services")).isEmpty();
+
+        nonet("down");
+        page.shows("#state", "the cluster is gone");
+        assertThat(page.driver.findElements(By.tagName("button"))).noneMatch(WebElement::isEnabled);
+        assertThat(page.text("#nodes")).isEmpty();
+        assertThat(folder.resolve(".nonet").resolve(NAME)).doesNotExist();
     }
 
-    private static void open() {
-        driver.get("about:blank");
-        driver.get(address.toString());
-        shows("#nodes", "nomad-client-0");
+    private static String refusalIn(String card) {
+        return page.card(card).findElement(By.className("refused")).getText();
     }
 
-    /** The XPath of a node's card. */
-    private static String card(String node) {
-        return "//article[.//h3[text()='" + node + "']]";
+    private static List<String> allocationsOn(String node) {
+        return page.text("#allocations")
+                .lines()
+                .filter(row -> row.contains(node))
+                .toList();
     }
 
-    private static void press(String path) {
-        await(path)
-                .atMost(SOON)
-                .ignoreException(StaleElementReferenceException.class)
-                .until(() -> {
-                    driver.findElement(By.xpath(path)).click();
-                    return true;
-                });
-    }
-
-    private static void shows(String where, String words) {
-        await(where + " shows " + words)
-                .atMost(SOON)
-                .ignoreExceptionsInstanceOf(WebDriverException.class)
-                .untilAsserted(() -> assertThat(text(where)).contains(words));
-    }
-
-    private static String text(String where) {
-        return driver.findElement(By.cssSelector(where)).getText();
+    private static void nonet(String command, String... words) throws IOException, InterruptedException {
+        TestingCommand.start(
+                        folder,
+                        Stream.concat(Stream.of(command, "--name", NAME), Stream.of(words))
+                                .toArray(String[]::new))
+                .requireExit(ExitCode.OK, LAUNCHED);
     }
 }

@@ -57,6 +57,12 @@ record TestingCommands(Path folder, URI api, String token, Map<String, String> v
         }
     }
 
+    /** Starts a command that goes on by itself. */
+    TestingCommand start(String line) throws IOException {
+        Path output = Files.createTempFile(folder, "output-", "");
+        return new TestingCommand(start(command(line), output), output, output);
+    }
+
     /** Runs another program of the class path until it ends. */
     Ended run(Duration limit, Class<?> program, String line) {
         return run(limit, line, command(program, line));

@@ -87,6 +87,11 @@ public final class Evidence {
         return summary;
     }
 
+    /** Records on the cluster's timeline what the agents have logged about leaders, members and restarts, for the report of any run. */
+    public static void recordAgentLogs(Cluster cluster) {
+        Parallel.forEach(cluster.topology().nodes(), node -> AgentLogs.record(cluster, node));
+    }
+
     /** Reads and saves everything. */
     public static void collect(Cluster cluster, RunFolder folder) {
         of(cluster, List.of()).save(folder);

@@ -312,6 +312,9 @@ public final class NodeChanges {
         if (data == Data.NONE || address == Address.NEW) {
             departure.leave();
         }
+        if (data == Data.NONE) {
+            AgentLogs.record(cluster, node);
+        }
         departure.powerOff();
         if (data == Data.NONE) {
             departure.forget(address == Address.SAME);

@@ -240,8 +240,22 @@ final class TestRun implements LaunchFailure {
     void giveBack() {
         Runnable once = giveBack;
         giveBack = () -> {};
+        if (!finished) {
+            recordAgentLogs();
+        }
         isGivenBack = true;
         once.run();
+    }
+
+    private void recordAgentLogs() {
+        try {
+            if (cluster != null && !isGivenBack && !ShutdownHook.isProcessEnding()) {
+                Evidence.recordAgentLogs(cluster());
+            }
+        } catch (RuntimeException e) {
+            // The run must still get its verdict, and the cluster must be given back.
+            LOG.warn("Cannot record the agents' logs", e);
+        }
     }
 
     /** Saves the logs and the state of its cluster, if it has one. */
@@ -278,6 +292,7 @@ final class TestRun implements LaunchFailure {
         RunFinished result = result(failure);
         boolean needsExplaining = result.verdict() != Verdict.PASSED && !TestFailure.isAbort(failure);
         Optional.ofNullable(cluster).ifPresent(beforeEnd);
+        recordAgentLogs();
         // First, because saving logs and state takes seconds.
         record.finish(result.verdict(), result.reason());
         if (needsExplaining) {

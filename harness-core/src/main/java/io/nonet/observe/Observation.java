@@ -385,7 +385,7 @@ public sealed interface Observation {
      * @param node the name of the client it is placed on
      * @param desiredStatus Nomad's status: {@code run}, {@code stop}, {@code evict}
      * @param clientStatus Nomad's status: {@code pending}, {@code running}, {@code complete}, {@code failed}, {@code lost},
-     *     {@code unknown}
+     *     {@code unknown}; or {@link #REMOVED}
      * @param previous the id of the allocation it replaces
      */
     @JsonTypeName("allocation-changed")
@@ -398,6 +398,9 @@ public sealed interface Observation {
             String clientStatus,
             Optional<String> previous)
             implements Observation {
+        /** The status of an allocation or a deployment that Nomad no longer lists. It has ended at some time since it was last seen. */
+        public static final String REMOVED = "removed";
+
         public AllocationChanged {
             requireNonNull(allocation, "allocation");
             requireNonNull(job, "job");
@@ -1013,6 +1016,9 @@ public sealed interface Observation {
         /** The detail of the stage {@link FaultStage#HEALED} if the fault was no longer in place by then. */
         public static final String ENDED_EARLY = "it had ended earlier, at an unknown time";
 
+        /** How the detail of the stage {@link FaultStage#HEAL_PROVED} begins if nothing could be verified. */
+        public static final String NOT_VERIFIED = "not verified";
+
         public Fault {
             requireNonNull(id, "id");
             requireNonNull(kind, "kind");
@@ -1209,6 +1215,22 @@ public sealed interface Observation {
             requireNonNull(node, "node");
             requireNonNull(service, "service");
             text = capped(text);
+        }
+    }
+
+    /**
+     * {@code agent-log}: the lines of an agent's log from which a report derives the leaders, the members and the restarts of a run. It is
+     * recorded at the end of the run, or before the node is removed.
+     *
+     * @param service {@code consul} or {@code nomad}
+     * @param lines untrusted text, which begins with its own time. The first ones tell the state in which the run found the agent
+     */
+    @JsonTypeName("agent-log")
+    record AgentLog(String node, String service, List<String> lines) implements Observation {
+        public AgentLog {
+            requireNonNull(node, "node");
+            requireNonNull(service, "service");
+            lines = List.copyOf(lines);
         }
     }
 

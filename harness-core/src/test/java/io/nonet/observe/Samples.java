@@ -122,6 +122,7 @@ final class Samples {
             new Fault(
                     "cut-1", "partition", List.of("consul-0>consul-1:8300"), FaultStage.HEAL_PROVED, Optional.empty()),
             new Fault("kill-1", "kill", List.of("consul-0/consul"), FaultStage.PROVED, Optional.of("no process")),
+            new Observation.AgentLog("consul-0", "consul", List.of("==> Starting", "2026-03-01T12:00:00.010Z")),
             new LogLine("consul-0", "consul", "\u001b[31m\"quoted\" </script>\n\t\u0000 ü 😀 \u2028\\"),
             new Unknown("from-the-future", futureFields()));
 

@@ -103,6 +103,16 @@ final class OfflineBrowser implements AutoCloseable {
                         Map.of("cmd", "Emulation.setEmulatedMedia", "params", wanted)));
     }
 
+    /** Gives the page a screen of this width; 0 for that of the window. */
+    void setWidth(int pixels) throws IOException {
+        Map<String, Object> screen = Map.of("width", pixels, "height", 0, "deviceScaleFactor", 0, "mobile", false);
+        driver.getCommandExecutor()
+                .execute(new Command(
+                        driver.getSessionId(),
+                        DEVTOOLS,
+                        Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", screen)));
+    }
+
     /** Runs a script in the page: the body of a function that returns an array of strings. */
     List<String> texts(String script, Object... arguments) {
         return driver.executeScript(script, arguments) instanceof List<?> returned

@@ -75,6 +75,18 @@ class ReportPageIT {
     }
 
     @Test
+    void fitsAPhone() throws IOException {
+        try {
+            browser.setWidth(390);
+            browser.open();
+            assertThat(driver.executeScript("return [innerWidth, document.documentElement.scrollWidth <= 390].join()"))
+                    .isEqualTo("390,true");
+        } finally {
+            browser.setWidth(0);
+        }
+    }
+
+    @Test
     void eachAgentHasALaneWithItsStates() {
         assertThat(lanes())
                 .contains("consul-0/consul", "nomad-server-2/nomad", "nomad-client-2/consul", "Consul leader");

@@ -6,6 +6,7 @@ import io.nonet.chaos.link.Probe.Result;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Link;
 import io.nonet.topology.LinkTable;
@@ -216,7 +217,7 @@ public final class LinkProof {
         awaitWorking("after the fault, its links work", possible);
         int skipped = undisturbed.size() - possible.size();
         return (undisturbed.isEmpty() && !evidence.isEmpty()
-                        ? "not verified, because other faults still affect all its links"
+                        ? Observation.Fault.NOT_VERIFIED + ", because other faults still affect all its links"
                         : possible.size() + " probes work as before")
                 + deadLinks()
                 + (skipped == 0 ? "" : "; " + skipped + " not tried")

@@ -13,6 +13,7 @@ import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.reports.html.Page;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,27 +44,38 @@ public final class DashboardCommand extends ClusterCommand {
         if (port < 0 || port > LARGEST_PORT) {
             throw wrong("--port: expected 0 to " + LARGEST_PORT + ", found " + port);
         }
-        show(context, noRepair.applyTo(context.attach(name())), port, open, terminal::print);
+        show(context, name(), noRepair::applyTo, port, open, terminal::print);
         return ExitCode.OK;
     }
 
     /**
      * Serves the dashboard of a running cluster until this process is told to end.
      *
+     * @param prepare gets each connection to the cluster before it is used
      * @param port the port to listen on; 0 for any free port
      * @param printAddress prints the dashboard's address
      * @throws io.nonet.cluster.EnvironmentUnusableException if the port is taken
      */
-    public static void show(CliContext context, Cluster shown, int port, boolean open, Consumer<String> printAddress) {
+    public static void show(
+            CliContext context,
+            String name,
+            UnaryOperator<Cluster> prepare,
+            int port,
+            boolean open,
+            Consumer<String> printAddress) {
         Terminal terminal = context.terminal();
+        FollowedCluster followed = new FollowedCluster(context, name, prepare);
+        Cluster shown = followed.cluster();
         shown.timeline().addListener(new StepPrinter(terminal::say, false));
-        String name = shown.name();
         DashboardState state = new DashboardState();
-        try (DashboardCluster cluster = new DashboardCluster(context, shown);
-                DashboardServer server = new DashboardServer(port, Page.ofCluster(name), state, cluster::submit);
-                DashboardPoller poller =
-                        new DashboardPoller(state, cluster.queries(), problem -> terminal.say("nonet: " + problem));
-                InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, shown))) {
+        try (DashboardActions actions = new DashboardActions(context, followed);
+                DashboardServer server =
+                        new DashboardServer(port, Page.ofCluster(shown.name()), state, actions::submit);
+                DashboardPoller poller = new DashboardPoller(
+                        state,
+                        new DashboardCluster(context.clock(), followed, actions).queries(),
+                        problem -> terminal.say("nonet: " + problem));
+                InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, followed))) {
             printAddress.accept(server.address());
             terminal.say("Press Ctrl-C to close the dashboard; the cluster keeps running.");
             if (open && !Terminal.browse(server.entrance(shown.directory()).toString())) {
@@ -77,8 +89,9 @@ public final class DashboardCommand extends ClusterCommand {
         }
     }
 
-    private static void sayClosed(Terminal terminal, Cluster cluster) {
-        int faults = Chaos.on(cluster).active().size();
+    private static void sayClosed(Terminal terminal, FollowedCluster followed) {
+        Cluster cluster = followed.cluster();
+        int faults = followed.isGone() ? 0 : Chaos.on(cluster).active().size();
         terminal.say("nonet: the dashboard is closed"
                 + (faults == 0
                         ? ""

@@ -173,7 +173,7 @@ public final class UpCommand extends CliCommand {
         if (dashboard && !dryRun) {
             // With --json, standard output has only the JSON object.
             DashboardCommand.show(
-                    context, context.attach(topology.name()), 0, false, json ? terminal::say : terminal::print);
+                    context, topology.name(), cluster -> cluster, 0, false, json ? terminal::say : terminal::print);
         }
         return ExitCode.OK;
     }

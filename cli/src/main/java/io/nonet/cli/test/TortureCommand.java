@@ -330,6 +330,7 @@ public final class TortureCommand extends ClusterCommand {
                 options.choice().areGiven() ? Optional.empty() : Optional.of("./nonet heal --name " + cluster.name());
         try (TortureRunner runner = new TortureRunner(context, cluster, record, workload, check, heal)) {
             TortureOutcome outcome = runner.run(schedule);
+            Evidence.recordAgentLogs(cluster);
             if (outcome.verdict() == Verdict.FAILED) {
                 Evidence.collect(cluster, record.folder());
             }

@@ -2,6 +2,8 @@ package io.nonet.observe.internal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What a line in the log of Consul or Nomad tells about the agent, its leader or its gossip pool. */
 public enum LoggedEvent {
@@ -14,6 +16,18 @@ public enum LoggedEvent {
     MISSES_LEADER("raft: heartbeat timeout reached"),
     MEMBER("serf: EventMember");
 
+    /** The beginning of a line without a time, which each new process of an agent prints. */
+    public static final String NEW_PROCESS = "==> Starting";
+
+    /** What all lines of Raft contain. */
+    public static final String RAFT = ".raft: ";
+
+    /** What the lines about the pool of Consul's datacenters contain. */
+    public static final String WAN = "serf.wan";
+
+    /** A change of a member's status, and its name. */
+    public static final Pattern MEMBER_CHANGE = Pattern.compile("EventMember(Join|Failed|Leave|Reap)[^:]*: ([^\\s.]+)");
+
     private static final List<LoggedEvent> ALL = List.of(values());
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
@@ -21,6 +35,11 @@ public enum LoggedEvent {
 
     LoggedEvent(String... phrases) {
         this.phrases = List.of(phrases);
+    }
+
+    /** A regular expression that finds the lines of all events. */
+    public static String pattern() {
+        return ALL.stream().flatMap(event -> event.phrases.stream()).collect(Collectors.joining("|"));
     }
 
     /** Empty for all other lines. */

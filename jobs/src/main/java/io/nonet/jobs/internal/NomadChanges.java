@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal;
 
+import static io.nonet.observe.Observation.AllocationChanged.REMOVED;
+
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
@@ -13,13 +15,17 @@ import io.nonet.observe.Observation.DeploymentChanged;
 import io.nonet.observe.Observation.NodeRegistered;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Records each change of Nomad's allocations, clients and deployments, for the timeline of a report. Not thread-safe. */
 public final class NomadChanges {
     private static final Duration PAUSE = Duration.ofMillis(750);
+
+    private static final Set<String> ENDED = Set.of("complete", "lost", "failed", "successful", "cancelled");
 
     private final Cluster cluster;
 
@@ -46,8 +52,12 @@ public final class NomadChanges {
         }));
     }
 
-    /** Records those that are new or have changed. */
+    /** Records those that are new or have changed, and the end of those that the lists no longer have. */
     public void record(List<Allocation> allocations, List<NodeStub> nodes, List<Deployment> deployments) {
+        Set<String> unlisted = new HashSet<>(lastRecorded.keySet());
+        allocations.forEach(allocation -> unlisted.remove(allocation.id()));
+        deployments.forEach(deployment -> unlisted.remove(deployment.id()));
+        unlisted.forEach(this::recordRemoval);
         nodes.forEach(node -> recordIfNew(
                 node.id(), new NodeRegistered(node.name(), node.status(), node.isEligible(), node.drain())));
         deployments.forEach(deployment -> recordIfNew(
@@ -69,6 +79,18 @@ public final class NomadChanges {
                         allocation.clientStatus(),
                         // Nomad leaves it empty in lists.
                         Optional.of(allocation.previousAllocation()).filter(id -> !id.isEmpty()))));
+    }
+
+    /** A job that is purged takes its allocations and deployments with it, which may be before their end was seen. */
+    private void recordRemoval(String id) {
+        Observation last = lastRecorded.get(id);
+        if (last instanceof AllocationChanged seen && !ENDED.contains(seen.clientStatus())) {
+            recordIfNew(
+                    id,
+                    new AllocationChanged(id, seen.job(), seen.group(), seen.node(), "stop", REMOVED, seen.previous()));
+        } else if (last instanceof DeploymentChanged seen && !ENDED.contains(seen.status())) {
+            recordIfNew(id, new DeploymentChanged(id, seen.job(), seen.jobVersion(), REMOVED, ""));
+        }
     }
 
     private void recordIfNew(String id, Observation now) {

@@ -97,8 +97,12 @@ final class ClusterLanes {
 
     private static boolean onlyStarted(Lane lane) {
         List<Tone> tones = lane.bars().stream().map(Bar::tone).toList();
+        // A launch records that of machines only, so an agent that is starting was restarted.
+        boolean isRestarted = tones.contains(Tone.STARTING) && lane.name().contains("/");
         boolean stuck = tones.contains(Tone.STARTING) && !tones.contains(Tone.UP);
-        return !stuck && STARTED.stream().filter(tones::contains).toList().equals(tones);
+        return !stuck
+                && !isRestarted
+                && STARTED.stream().filter(tones::contains).toList().equals(tones);
     }
 
     private NodeLane nodeLane(String key) {
@@ -112,15 +116,26 @@ final class ClusterLanes {
         String detail = change.leader().map(leader -> leader + " leads").orElse("no leader") + term;
         lane(change.system(), "leader", change.seenBy()).change(nanos, tone, label, detail);
         if (change.seenBy().isEmpty()) {
-            String agent = "/" + Words.of(change.system());
-            Optional<String> leader = change.leader().map(node -> node + agent);
-            leader.ifPresent(this::nodeLane);
-            nodes.forEach((key, lane) -> {
-                if (key.endsWith(agent)) {
-                    lane.leads(nanos, leader.equals(Optional.of(key)) ? "leader" + term : "");
-                }
-            });
+            markLeader(nanos, change.system(), change.leader(), "leader" + term);
         }
+    }
+
+    /** From this time on, the record does not tell who leads. */
+    void leaderIsUnknown(long nanos, ClusterSystem system) {
+        lane(system, "leader", Optional.empty())
+                .change(nanos, Tone.UNKNOWN, "unknown", "the record does not tell who leads");
+        markLeader(nanos, system, Optional.empty(), "");
+    }
+
+    private void markLeader(long nanos, ClusterSystem system, Optional<String> node, String words) {
+        String agent = "/" + Words.of(system);
+        Optional<String> leader = node.map(name -> name + agent);
+        leader.ifPresent(this::nodeLane);
+        nodes.forEach((key, lane) -> {
+            if (key.endsWith(agent)) {
+                lane.leads(nanos, leader.equals(Optional.of(key)) ? words : "");
+            }
+        });
     }
 
     private void add(long nanos, MembersChanged change) {
@@ -172,25 +187,27 @@ final class ClusterLanes {
             return;
         }
         if (fault.stage() == FaultStage.INJECTED) {
-            String words = restart ? "restarted" : Words.of(effect.get());
-            change(nanos, fault.targets(), effect.get(), words + " by " + fault.id());
+            String words = (restart ? "restarted" : Words.of(effect.get())) + " by " + fault.id();
+            lanesOf(fault).forEach(lane -> {
+                lane.change(nanos, effect.get(), words);
+                if (!restart) {
+                    lane.faults.put(fault.id(), Map.entry(effect.get(), words));
+                }
+            });
         } else if (fault.stage() == FaultStage.HEAL_PROVED || (restart && fault.stage() == FaultStage.PROVED)) {
-            change(nanos, fault.targets(), Tone.UP, "up");
+            lanesOf(fault).forEach(lane -> lane.healed(nanos, fault.id(), Tone.UP, "up"));
         } else if (fault.stage() == FaultStage.HEALED && !restart) {
-            change(nanos, fault.targets(), Tone.STARTING, "healed");
+            lanesOf(fault).forEach(lane -> lane.healed(nanos, fault.id(), Tone.STARTING, "healed"));
         }
     }
 
-    /** Changes the lanes of some nodes or agents; those of a node's agents, too. */
-    private void change(long nanos, List<String> targets, Tone tone, String words) {
-        for (String target : targets) {
-            nodeLane(target);
-            nodes.forEach((key, lane) -> {
-                if (key.equals(target) || key.startsWith(target + "/")) {
-                    lane.change(nanos, tone, words);
-                }
-            });
-        }
+    /** The lanes of a fault's nodes or agents; those of a node's agents, too. */
+    private List<NodeLane> lanesOf(Fault fault) {
+        fault.targets().forEach(this::nodeLane);
+        return nodes.values().stream()
+                .filter(lane -> fault.targets().stream()
+                        .anyMatch(target -> lane.name.equals(target) || lane.name.startsWith(target + "/")))
+                .toList();
     }
 
     private static Tone tone(NodeRegistered node) {
@@ -210,7 +227,7 @@ final class ClusterLanes {
         String detail = change.job() + " version " + change.jobVersion() + ": " + change.status()
                 + (change.description().isEmpty() ? "" : ", " + change.description());
         switch (change.status()) {
-            case "successful" -> lane.endAs(nanos, Tone.DONE, change.status(), detail);
+            case "successful", AllocationChanged.REMOVED -> lane.endAs(nanos, Tone.DONE, change.status(), detail);
             case "failed", "cancelled" -> lane.endAs(nanos, Tone.FAILED, change.status(), detail);
             case "paused", "blocked" -> lane.change(nanos, Tone.DRAINED, change.status(), detail);
             default -> lane.change(nanos, Tone.STARTING, change.status(), detail);
@@ -221,7 +238,8 @@ final class ClusterLanes {
         String id = change.allocation();
         String name = id.length() <= SHORT_ID ? id : id.substring(0, SHORT_ID);
         LaneBuilder lane = allocations.lane(id, change.group() + " " + name + " on " + change.node());
-        boolean toStop = !change.desiredStatus().equals("run");
+        boolean toStop =
+                !change.desiredStatus().equals("run") && !change.clientStatus().equals(AllocationChanged.REMOVED);
         String label = change.clientStatus() + (toStop ? ", should " + change.desiredStatus() : "");
         String detail = id + " of " + change.job() + "/" + change.group() + " on " + change.node() + ": " + label
                 + change.previous().map(old -> ", replaces " + old).orElse("");
@@ -229,7 +247,7 @@ final class ClusterLanes {
             case "running" -> lane.change(nanos, toStop ? Tone.DRAINED : Tone.UP, label, detail);
             case "pending" -> lane.change(nanos, Tone.STARTING, label, detail);
             case "unknown" -> lane.change(nanos, Tone.FROZEN, label, detail);
-            case "complete" -> lane.endAs(nanos, Tone.DONE, label, detail);
+            case "complete", AllocationChanged.REMOVED -> lane.endAs(nanos, Tone.DONE, label, detail);
             case "lost" -> lane.endAs(nanos, Tone.DOWN, label, detail);
             default -> lane.endAs(nanos, Tone.FAILED, label, detail);
         }
@@ -239,6 +257,9 @@ final class ClusterLanes {
     private static final class NodeLane {
         private final String name;
         private final LaneBuilder lane;
+        /** The state that each active fault has caused, by its id. */
+        private final Map<String, Map.Entry<Tone, String>> faults = new LinkedHashMap<>();
+
         private Tone state = Tone.UNKNOWN;
         private String words = "no state was recorded";
         private String leadership = "";
@@ -254,6 +275,13 @@ final class ClusterLanes {
             state = newState;
             words = newWords;
             show(nanos);
+        }
+
+        /** It gets the new state only if no other fault holds it. */
+        void healed(long nanos, String fault, Tone newState, String newWords) {
+            faults.remove(fault);
+            Map.Entry<Tone, String> next = faults.values().stream().findFirst().orElse(Map.entry(newState, newWords));
+            change(nanos, next.getKey(), next.getValue());
         }
 
         /** @param newLeadership such as {@code leader, term 3}; empty if it is not the leader */

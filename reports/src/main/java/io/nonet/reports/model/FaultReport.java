@@ -64,12 +64,13 @@ public record FaultReport(
                 : fault.kind() + " " + String.join(", ", fault.targets());
     }
 
-    static String word(FaultStage stage) {
+    /** Healing is confirmed by a check of what the fault had hit. The cluster may need much longer to recover. */
+    static String word(FaultStage stage, String detail) {
         return switch (stage) {
             case INJECTED -> "injected";
             case PROVED -> "confirmed";
             case HEALED -> "healed";
-            case HEAL_PROVED -> "recovered";
+            case HEAL_PROVED -> detail.startsWith(Fault.NOT_VERIFIED) ? "healing unconfirmed" : "healing confirmed";
         };
     }
 
@@ -106,8 +107,13 @@ public record FaultReport(
                                 what + "in effect" + (proof().isEmpty() ? "" : ", " + proof()));
                     }
                 }
-                case HEALED -> lane.change(nanos, Tone.HEALED, "healed", what + "healed, recovery not confirmed yet");
-                case HEAL_PROVED -> lane.endAs(nanos, Tone.DONE, "", what + "recovered" + proof);
+                case HEALED -> lane.change(nanos, Tone.HEALED, "healed", what + "healed, not confirmed yet");
+                case HEAL_PROVED ->
+                    lane.endAs(
+                            nanos,
+                            isHealingConfirmed() ? Tone.DONE : Tone.UNPROVED,
+                            "",
+                            what + word(stage, reached.detail()) + proof);
             }
         });
         return lane;
@@ -124,12 +130,13 @@ public record FaultReport(
         return Optional.ofNullable(stages.get(stage)).map(Reached::nanos);
     }
 
-    /** When it reached its stages, such as {@code injected at +2.790 s, confirmed at +6.003 s}. */
+    /** When it reached its stages, such as {@code injected at +2.790 s, confirmed at +6.003 s}, and what showed that it is healed. */
     public String stageTimes() {
         return stages.entrySet().stream()
-                .map(stage -> word(stage.getKey()) + " at "
+                .map(stage -> word(stage.getKey(), stage.getValue().detail()) + " at "
                         + Words.at(stage.getValue().nanos()))
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.joining(
+                        ", ", "", proofOfHealing().map(": "::concat).orElse("")));
     }
 
     /** The first stage that it did not reach, such as {@code not healed}; empty if it reached all. */
@@ -144,7 +151,18 @@ public record FaultReport(
         if (at(FaultStage.HEALED).isEmpty()) {
             return "not healed";
         }
-        return at(FaultStage.HEAL_PROVED).isEmpty() ? "recovery not confirmed" : "";
+        return isHealingConfirmed() ? "" : "healing not confirmed";
+    }
+
+    private Optional<String> proofOfHealing() {
+        return Optional.ofNullable(stages.get(FaultStage.HEAL_PROVED))
+                .map(Reached::detail)
+                .filter(detail -> !detail.isEmpty());
+    }
+
+    private boolean isHealingConfirmed() {
+        return stages.containsKey(FaultStage.HEAL_PROVED)
+                && !proofOfHealing().orElse("").startsWith(Fault.NOT_VERIFIED);
     }
 
     /** Such as {@code From 6.9 s to 15.7 s consul-0 was cut off from 8 nodes.} */

@@ -1,6 +1,5 @@
 package io.nonet.reports.model;
 
-import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observation.MembersChanged;
@@ -28,11 +27,10 @@ public final class KeptHistory {
         KeptRun run = KeptRun.of(runFile);
         List<TimedObservation<?>> launch =
                 RunFileReader.read(runFile).observations().all();
-        LoggedHistory consul = new LoggedHistory(ClusterSystem.CONSUL);
-        LoggedHistory nomad = new LoggedHistory(ClusterSystem.NOMAD);
-        new NodeFiles(run.folder().resolve(NodeFiles.FOLDER), launch.get(0)).read(List.of(consul::add, nomad::add));
+        AgentHistory agents = new AgentHistory(launch.get(0));
+        new NodeFiles(run.folder().resolve(NodeFiles.FOLDER), launch.get(0)).read(List.of(agents));
         return new WorkByHand(run, launch.get(0), launch.get(launch.size() - 1).nanos())
-                .with(List.of(consul, nomad)).stream()
+                .with(agents).stream()
                         .filter(seen -> CHANGES.contains(seen.observation().getClass()))
                         .toList();
     }

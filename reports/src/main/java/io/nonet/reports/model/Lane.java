@@ -118,6 +118,16 @@ public record Lane(String name, List<Bar> bars, boolean quiet) {
             }
         }
 
+        /** Those that have ended. */
+        List<Bar> bars() {
+            return List.copyOf(bars);
+        }
+
+        /** Marks one of the {@link #bars} as failed. */
+        void fail(Bar bar, String detail) {
+            bars.set(bars.lastIndexOf(bar), new Bar(bar.fromNanos(), bar.toNanos(), Tone.FAILED, bar.label(), detail));
+        }
+
         /** The bar that was added last; there must be one. */
         Bar last() {
             return bars.get(bars.size() - 1);

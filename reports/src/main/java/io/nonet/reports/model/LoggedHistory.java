@@ -30,7 +30,6 @@ import java.util.regex.Pattern;
  */
 final class LoggedHistory {
     private static final Pattern TERM = Pattern.compile(" term=(\\d{1,18})");
-    private static final Pattern MEMBER = Pattern.compile("EventMember(Join|Failed|Leave|Reap)[^:]*: ([^\\s.]+)");
     private static final Set<String> DEADLY_FAULTS = Set.of("kill", "stop", "machine-down", FaultReport.RESTART);
 
     /** A leader that lives logs that it misses a follower, at most this long before that follower misses it. */
@@ -70,18 +69,23 @@ final class LoggedHistory {
 
     /** @param source such as {@code consul-0/consul}; the lines of other services are passed over */
     void add(long nanos, String source, String text) {
-        if (!source.endsWith("/" + Words.of(system)) || text.contains("serf.wan")) {
+        if (!source.endsWith("/" + Words.of(system)) || text.contains(LoggedEvent.WAN)) {
             return;
         }
         String node = source.substring(0, source.indexOf('/'));
         // A new process begins with lines that have no time, which therefore get that of its predecessor's last line.
         isLastOfProcess
                 .computeIfAbsent(node, any -> new TreeMap<>())
-                .merge(nanos, text.startsWith("==> Starting"), Boolean::logicalOr);
-        if (text.contains(".raft: ")) {
+                .merge(nanos, text.startsWith(LoggedEvent.NEW_PROCESS), Boolean::logicalOr);
+        if (text.contains(LoggedEvent.RAFT)) {
             raft.computeIfAbsent(node, server -> new TreeMap<>()).putIfAbsent(nanos, text);
         }
         LoggedEvent.of(text).ifPresent(event -> lines.add(new Line(nanos, node, event, text)));
+    }
+
+    /** Whether the logs tell who leads. They do not at a level above INFO. */
+    boolean hasElection() {
+        return lines.stream().anyMatch(line -> line.event() == LoggedEvent.ELECTED);
     }
 
     /**
@@ -119,9 +123,15 @@ final class LoggedHistory {
 
     /** Passes on the leader and the members at {@code fromNanos}, and each later change with its time. Call it once. */
     void replay(List<TimedObservation<Fault>> faults, long fromNanos, BiConsumer<Long, Observation> changes) {
-        if (!raft.isEmpty() && lines.stream().noneMatch(line -> line.event() == LoggedEvent.ELECTED)) {
+        if (!raft.isEmpty() && !hasElection()) {
             return;
         }
+        isLastOfProcess.forEach((node, times) -> times.forEach((nanos, isLast) -> {
+            Long begun = times.higherKey(nanos);
+            if (isLast && begun != null && begun > fromNanos) {
+                changes.accept(begun, state(node, State.STARTING));
+            }
+        }));
         faults.forEach(this::add);
         lines.sort(Comparator.comparingLong(Line::nanos));
         lines.stream().filter(line -> line.nanos() <= fromNanos).forEach(this::apply);
@@ -195,7 +205,10 @@ final class LoggedHistory {
             }
             case MISSES_LEADER -> leader = leader.filter(name -> stillLeads(name, line.nanos()));
             case MEMBER ->
-                MEMBER.matcher(line.text()).results().forEach(member -> update(view, member.group(2), member.group(1)));
+                LoggedEvent.MEMBER_CHANGE
+                        .matcher(line.text())
+                        .results()
+                        .forEach(member -> update(view, member.group(2), member.group(1)));
         }
         Set<String> missed = new TreeSet<>();
         if (!leader.equals(before)) {

@@ -84,11 +84,15 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
 
     /** For a page with the table of a trial, which tells the story: the result in one sentence, and only what the table lacks. */
     public static Narrative ofPage(RunReport run) {
-        if (run.tried().isEmpty() || run.ending().verdict().isEmpty()) {
+        boolean isRehearsal = RehearsalSummary.of(run).isPresent();
+        if (!isRehearsal && (run.tried().isEmpty() || run.ending().verdict().isEmpty())) {
             return of(run);
         }
         List<String> warnings = new ArrayList<>();
         warnings(run, warnings);
+        if (isRehearsal) {
+            return new Narrative(run.title(), run.passed(), outcome(run), warnings, "");
+        }
         String rest = run.passed()
                 ? reason(run, run.ending().reason())
                 : TrialSummary.untold(run.tried(), run.ending().reason()).collect(Collectors.joining("\n"));
@@ -162,6 +166,15 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         }
         if (run.ending().byHand()) {
             return run.outcome().summary() + " " + sentence(run.ending().reason());
+        }
+        Optional<RehearsalSummary> rehearsal = RehearsalSummary.of(run);
+        if (rehearsal.isPresent()) {
+            return sentence("result: " + rehearsal.get().result())
+                    + rehearsal
+                            .get()
+                            .problem()
+                            .map(problem -> " " + sentence(problem))
+                            .orElse("");
         }
         return switch (verdict.get()) {
             case PASSED -> whyPassed(run);

@@ -75,15 +75,20 @@ record NodeFiles(Path nodes, TimedObservation<?> first) {
         // Not Files.lines, which fails at bytes that are not UTF-8.
         try (BufferedReader lines = new BufferedReader(
                 new InputStreamReader(Files.newInputStream(nodes.resolveSibling(file)), StandardCharsets.UTF_8))) {
-            Optional<Long> nanos = Optional.empty();
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                // A line without a time belongs to the one before it.
-                Optional<Long> own = nanos(line);
-                nanos = own.isPresent() ? own : nanos;
-                if (nanos.isPresent()) {
-                    for (Lines reader : readers) {
-                        reader.add(nanos.get(), source, line);
-                    }
+            addLines(source, lines.lines()::iterator, readers);
+        }
+    }
+
+    /** Passes the lines of one log to each of these readers. */
+    void addLines(String source, Iterable<String> lines, List<Lines> readers) {
+        Optional<Long> nanos = Optional.empty();
+        for (String line : lines) {
+            // A line without a time belongs to the one before it.
+            Optional<Long> own = nanos(line);
+            nanos = own.isPresent() ? own : nanos;
+            if (nanos.isPresent()) {
+                for (Lines reader : readers) {
+                    reader.add(nanos.get(), source, line);
                 }
             }
         }

@@ -175,7 +175,8 @@ final class RunLog {
             return new Entry(nanos, Kind.STATE, "diagnosis", words);
         } else if (seen instanceof Fault fault) {
             String detail = fault.detail().map(text -> ": " + text).orElse("");
-            String stage = fault.id() + " " + FaultReport.word(fault.stage());
+            String stage = fault.id() + " "
+                    + FaultReport.word(fault.stage(), fault.detail().orElse(""));
             return new Entry(nanos, Kind.FAULT, stage, String.join(", ", fault.targets()) + detail);
         } else if (seen instanceof Measurement measured) {
             return new Entry(nanos, Kind.MEASUREMENT, Words.name(measured.name()), Words.amount(measured));

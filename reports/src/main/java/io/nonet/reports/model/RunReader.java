@@ -5,11 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.AgentLog;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.HistoryJudged;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.Placed;
@@ -77,10 +80,22 @@ public final class RunReader {
     private static final int MAX_JOB_TRIALS = 500;
 
     private static final int MAX_STEP_LANES = 6;
+    /** Of a run with more changes of agents and faults, only the last are merged with the logs. */
+    private static final int MAX_WAITING = 20_000;
+
+    private static final int MAX_AGENT_LINES = 200_000;
 
     private final ClusterLanes cluster = new ClusterLanes();
     private final RequestStats.Collector requests = new RequestStats.Collector();
     private final RunLog log = new RunLog();
+
+    /** The changes of agents and faults. They wait for the agents' logs, with which they are merged by time. */
+    private final List<Waiting> waiting = new ArrayList<>();
+
+    private final List<AgentLog> agentLogs = new ArrayList<>();
+    private int agentLines;
+    private long placedNanos;
+    private long lastEventNanos;
 
     private @Nullable TimedObservation<?> first;
     private @Nullable Placed placed;
@@ -114,6 +129,9 @@ public final class RunReader {
 
     private record CheckKey(Optional<String> id, String name) {}
 
+    /** @param earliest the time of the event before it */
+    private record Waiting(TimedObservation<?> seen, long earliest) {}
+
     private RunReader() {}
 
     /**
@@ -138,7 +156,7 @@ public final class RunReader {
         }
         try {
             RunReader reader = new RunReader();
-            return reader.report(runFile, RunFileReader.read(runFile, seen -> reader.add(OlderRuns.upgraded(seen))));
+            return reader.report(runFile, RunFileReader.read(runFile, seen -> reader.take(OlderRuns.upgraded(seen))));
         } catch (OutOfMemoryError e) {
             // The memory can be freed by now, so a caller with several runs can continue.
             throw new UnusableFolderException(
@@ -148,8 +166,37 @@ public final class RunReader {
         }
     }
 
-    private void add(TimedObservation<?> seen) {
+    private void take(TimedObservation<?> seen) {
+        Observation observation = seen.observation();
         lastNanos = seen.nanos();
+        if (observation instanceof AgentLog agent) {
+            if (agentLines < MAX_AGENT_LINES) {
+                agentLines += agent.lines().size();
+                agentLogs.add(agent);
+            }
+        } else if (observation instanceof Fault
+                || observation instanceof Observation.NodeState
+                || observation instanceof LeaderChanged
+                || observation instanceof Observation.MembersChanged) {
+            if (waiting.size() == MAX_WAITING) {
+                waiting.forEach(early -> add(early.seen()));
+                waiting.clear();
+                placedNanos = seen.nanos();
+            }
+            waiting.add(new Waiting(seen, lastEventNanos));
+        } else {
+            add(seen);
+        }
+        if (observation instanceof Placed) {
+            placedNanos = seen.nanos();
+        }
+        if (!(observation instanceof Request)) {
+            lastEventNanos = seen.nanos();
+        }
+    }
+
+    private void add(TimedObservation<?> seen) {
+        lastNanos = Math.max(lastNanos, seen.nanos());
         cluster.add(seen.nanos(), seen.observation());
         log.add(seen.nanos(), seen.observation());
         if (seen.observation() instanceof RunStarted) {
@@ -178,6 +225,7 @@ public final class RunReader {
             add(promises, promised.held() ? MAX_PROMISES : 2 * MAX_PROMISES, promised);
         } else if (seen.observation() instanceof JobTried trial && tried.size() < MAX_JOB_TRIALS) {
             tried.add(trial);
+            RehearsalSummary.failedStep(trial).ifPresent(this::markFailed);
         } else if (seen.observation() instanceof Diagnosed diagnosed) {
             add(diagnoses, MAX_JOB_TRIALS, diagnosed.diagnosis());
         } else if (seen.observation() instanceof Fault fault) {
@@ -259,6 +307,16 @@ public final class RunReader {
         faults.put(fault.id(), faults.getOrDefault(fault.id(), begun).reached(nanos, fault));
     }
 
+    /** A rehearsal may know only afterwards at which step its problem has shown. That is the last one of this name. */
+    private void markFailed(String step) {
+        String label = new Bar(0, 0, Tone.DONE, step, "").label();
+        stepLanes.stream()
+                .flatMap(lane -> lane.bars().stream().map(bar -> Map.entry(lane, bar)))
+                .filter(found -> found.getValue().label().equals(label))
+                .max(Comparator.comparingLong(found -> found.getValue().toNanos()))
+                .ifPresent(found -> found.getKey().fail(found.getValue(), step + ": the problem showed here"));
+    }
+
     private void addStepBar(Bar bar) {
         addBar(stepLanes, "steps", bar);
     }
@@ -286,7 +344,7 @@ public final class RunReader {
         Ending ending = Ending.of(Optional.ofNullable(finished), end, isAborted);
         List<String> attachments;
         if (work.isEmpty()) {
-            attachments = files.read(log.failures().isEmpty() ? List.of() : List.of(log::addLogLine));
+            attachments = addAgents(files);
         } else {
             attachments = add(work, files);
             ending = ending.afterWorkByHand(kept.isFull());
@@ -336,16 +394,48 @@ public final class RunReader {
                         .toList());
     }
 
-    /** Returns the names of the files. */
+    /** For the run of a test. One of an earlier release has the agents' logs only if it has kept its files. Returns the names of these. */
+    private List<String> addAgents(NodeFiles files) {
+        AgentHistory agents = new AgentHistory(files.first());
+        agentLogs.forEach(own -> files.addLines(own.node() + "/" + own.service(), own.lines(), List.of(agents)));
+        List<NodeFiles.Lines> readers = new ArrayList<>(agentLogs.isEmpty() ? List.of(agents) : List.of());
+        if (!log.failures().isEmpty()) {
+            readers.add(log::addLogLine);
+        }
+        List<String> names = files.read(readers);
+        List<TimedObservation<?>> recorded = new ArrayList<>();
+        waiting.forEach(own -> recorded.add(agents.dated(own.seen(), own.earliest())));
+        // The files are saved after the verdict.
+        long endNanos = lastNanos;
+        add(
+                agents,
+                agents.merged(recorded, placedNanos).stream()
+                        .filter(seen -> seen.nanos() <= endNanos)
+                        .toList());
+        return names;
+    }
+
+    /** For a kept cluster. Returns the names of the files. */
     private List<String> add(WorkByHand work, NodeFiles files) {
+        waiting.forEach(ofLaunch -> add(ofLaunch.seen()));
         log.addCommands(lastNanos, work.commands());
-        LoggedHistory consul = new LoggedHistory(ClusterSystem.CONSUL);
-        LoggedHistory nomad = new LoggedHistory(ClusterSystem.NOMAD);
-        List<String> names = files.read(List.of(log::addLogLine, consul::add, nomad::add));
-        List<TimedObservation<?>> all = work.with(List.of(consul, nomad));
-        all.forEach(this::add);
+        AgentHistory agents = new AgentHistory(files.first());
+        List<String> names = files.read(List.of(log::addLogLine, agents));
+        List<TimedObservation<?>> all = work.with(agents);
+        add(agents, all);
         outcome = OutcomeReader.read(work, new Observations(all));
         return names;
+    }
+
+    private void add(AgentHistory agents, List<TimedObservation<?>> merged) {
+        for (int i = 0; i < merged.size(); i++) {
+            TimedObservation<?> seen = merged.get(i);
+            Set<ClusterSystem> unknown = agents.leadersUnknownAfter(merged, i);
+            if (unknown.isEmpty() || !(seen.observation() instanceof LeaderChanged)) {
+                add(seen);
+            }
+            unknown.forEach(system -> cluster.leaderIsUnknown(seen.nanos(), system));
+        }
     }
 
     private List<LaneGroup> lanes(List<TypedCommand> commands) {

@@ -16,7 +16,6 @@ import io.nonet.observe.internal.RecordedCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -106,39 +105,23 @@ final class WorkByHand {
     }
 
     /** All observations in the order of time, with those that follow from the agents' logs. */
-    List<TimedObservation<?>> with(List<LoggedHistory> histories) {
+    List<TimedObservation<?>> with(AgentHistory agents) {
         List<TimedObservation<?>> all = new ArrayList<>();
-        recorded.forEach(command -> add(command, histories, all));
-        gathered.all().forEach(seen -> all.add(onRunClock(seen)));
-        List<TimedObservation<Fault>> faults = new Observations(all).ofType(Fault.class);
-        for (LoggedHistory history : histories) {
-            history.replay(faults, launchNanos, (nanos, change) -> all.add(at(nanos, change)));
-        }
-        all.sort(Comparator.comparingLong(TimedObservation::nanos));
-        return all;
-    }
-
-    /** A fault is recorded once it is in place, which can be after its first effect. It is dated back to that. */
-    private void add(RecordedCommand command, List<LoggedHistory> histories, List<TimedObservation<?>> all) {
-        long earliest = launchNanos;
-        for (TimedObservation<?> own : command.observations().all()) {
-            TimedObservation<?> seen = onRunClock(own);
-            if (seen.observation() instanceof Fault fault && fault.stage() == FaultStage.INJECTED) {
-                long began = seen.nanos();
-                for (LoggedHistory history : histories) {
-                    began = Math.min(began, history.firstEffect(fault, earliest, seen.nanos()));
+        for (RecordedCommand command : recorded) {
+            long earliest = launchNanos;
+            for (TimedObservation<?> own : command.observations().all()) {
+                TimedObservation<?> seen = agents.dated(onRunClock(own), earliest);
+                // The record has the whole logs.
+                if (!(seen.observation() instanceof Observation.AgentLog)) {
+                    all.add(seen);
                 }
-                all.add(at(began, fault));
-            } else {
-                all.add(seen);
-                if (seen.observation() instanceof CommandStarted || seen.observation() instanceof Fault) {
+                if (seen.observation() instanceof CommandStarted
+                        || (seen.observation() instanceof Fault fault && fault.stage() != FaultStage.INJECTED)) {
                     earliest = seen.nanos();
                 }
             }
         }
-    }
-
-    private TimedObservation<?> at(long nanos, Observation seen) {
-        return new TimedObservation<>(first.time().plusNanos(nanos - first.nanos()), nanos, seen);
+        gathered.all().forEach(seen -> all.add(onRunClock(seen)));
+        return agents.merged(all, launchNanos);
     }
 }

@@ -57,7 +57,9 @@ class LoggedHistoryTest {
         log(61, "b", ELECTED);
         Observations seen = replay();
         assertThat(leaders(seen)).containsExactly("a", "none", "b");
-        assertThat(seen.values(NodeState.class)).extracting(NodeState::state).containsExactly(State.DOWN, State.UP);
+        assertThat(seen.values(NodeState.class))
+                .extracting(NodeState::state)
+                .containsExactlyInAnyOrder(State.DOWN, State.STARTING, State.UP);
     }
 
     @Test

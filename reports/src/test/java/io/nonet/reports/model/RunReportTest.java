@@ -64,7 +64,7 @@ class RunReportTest {
     @CsvSource({
         "kill, 1, no effect confirmed",
         "kill, 2, not healed",
-        "kill, 3, recovery not confirmed",
+        "kill, 3, healing not confirmed",
         "kill, 4, ''",
         "restart, 1, no effect confirmed",
         "restart, 2, ''"
