@@ -74,8 +74,10 @@ class LanesIT {
                     .allSatisfy(step -> assertShowsRestart(run, step));
             assertThat(steps)
                     .filteredOn(step -> step.tone() == Tone.FAILED)
-                    .singleElement()
-                    .satisfies(step -> assertThat(step.label()).contains("next files"));
+                    .extracting(Bar::label)
+                    .containsExactlyInAnyOrder(
+                            "restart Nomad on nomad-client-0 with the next files",
+                            "restart Nomad on nomad-client-0 with today's files");
             assertThat(lanes(run).filter(lane -> lane.name().startsWith("probe ")))
                     .isNotEmpty()
                     .allSatisfy(probe -> assertThat(
