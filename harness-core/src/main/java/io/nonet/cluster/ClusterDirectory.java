@@ -194,6 +194,11 @@ public record ClusterDirectory(Path path) {
         return path.resolve("stored-values");
     }
 
+    /** Checksums of what {@code nonet up} has given the cluster and its jobs. */
+    public Path givenValues() {
+        return path.resolve("given-values");
+    }
+
     public Path storedValuesLock() {
         return path.resolve("stored-values.lock");
     }
@@ -516,6 +521,7 @@ public record ClusterDirectory(Path path) {
                 drained(),
                 temporary(),
                 storedValues(),
+                givenValues(),
                 storedValuesLock(),
                 gossipKey(Agent.CONSUL),
                 gossipKey(Agent.NOMAD));

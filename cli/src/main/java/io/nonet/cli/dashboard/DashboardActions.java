@@ -39,7 +39,7 @@ final class DashboardActions implements AutoCloseable {
     private static final int MOST_MESSAGES = 50;
 
     private final CliContext context;
-    private final FollowedCluster followed;
+    private final ShownCluster followed;
     private final ExecutorService worker = Executors.newSingleThreadExecutor();
 
     /** The running action, and those that wait. */
@@ -64,7 +64,7 @@ final class DashboardActions implements AutoCloseable {
      */
     private record Action(JsonNode request, List<String> command, OperatorCall call) {}
 
-    DashboardActions(CliContext context, FollowedCluster followed) {
+    DashboardActions(CliContext context, ShownCluster followed) {
         this.context = context;
         this.followed = followed;
     }

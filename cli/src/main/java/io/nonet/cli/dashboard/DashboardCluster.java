@@ -47,7 +47,7 @@ final class DashboardCluster {
     private static final Duration STATUS_PAUSE = Duration.ofSeconds(1);
 
     private final Clock clock;
-    private final FollowedCluster followed;
+    private final ShownCluster followed;
     private final DashboardActions actions;
 
     private Instant statusAskedAt = Instant.EPOCH;
@@ -55,7 +55,7 @@ final class DashboardCluster {
     /** The server that has last listed the allocations. */
     private Optional<NodeSpec> lastAnswering = Optional.empty();
 
-    DashboardCluster(Clock clock, FollowedCluster followed, DashboardActions actions) {
+    DashboardCluster(Clock clock, ShownCluster followed, DashboardActions actions) {
         this.clock = clock;
         this.followed = followed;
         this.actions = actions;

@@ -64,7 +64,7 @@ public final class DashboardCommand extends ClusterCommand {
             boolean open,
             Consumer<String> printAddress) {
         Terminal terminal = context.terminal();
-        FollowedCluster followed = new FollowedCluster(context, name, prepare);
+        ShownCluster followed = new ShownCluster(context, name, prepare);
         Cluster shown = followed.cluster();
         shown.timeline().addListener(new StepPrinter(terminal::say, false));
         DashboardState state = new DashboardState();
@@ -89,7 +89,7 @@ public final class DashboardCommand extends ClusterCommand {
         }
     }
 
-    private static void sayClosed(Terminal terminal, FollowedCluster followed) {
+    private static void sayClosed(Terminal terminal, ShownCluster followed) {
         Cluster cluster = followed.cluster();
         int faults = followed.isGone() ? 0 : Chaos.on(cluster).active().size();
         terminal.say("nonet: the dashboard is closed"

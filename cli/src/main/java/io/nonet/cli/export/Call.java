@@ -88,10 +88,13 @@ record Call(CommandCalled data) {
             }
         }
         List<String> options = data.options().stream()
-                .map(option -> option.split("=", 2))
-                .map(parts -> Path.of(parts[parts.length - 1]).equals(typed)
-                        ? parts[0] + "=" + place
-                        : String.join("=", parts))
+                .map(option -> {
+                    // The path may follow a name, as in --volume=data=folder.
+                    int start = option.endsWith("=" + typed)
+                            ? option.length() - typed.toString().length()
+                            : option.indexOf('=') + 1;
+                    return Path.of(option.substring(start)).equals(typed) ? option.substring(0, start) + place : option;
+                })
                 .toList();
         return new Call(new CommandCalled(
                 data.command(),

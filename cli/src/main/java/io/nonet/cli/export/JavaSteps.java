@@ -155,7 +155,7 @@ final class JavaSteps {
     }
 
     private static boolean isInBackground(Step step) {
-        return step.overlaps() && !isTimed(step);
+        return step.overlaps() && !isTimed(step) && !JobSteps.startsJobs(step.call());
     }
 
     /** When the test is done with an event, by the record's clock. */
@@ -224,6 +224,12 @@ final class JavaSteps {
             markPlaceBeforeHealing(step);
         }
         followRepair(step);
+        if (JobSteps.startsJobs(step.call())) {
+            new JobSteps(java, variables, this::path).write(step.call(), word -> text(Piece.of(word)), this::add);
+            waits.took(step);
+            finish(step);
+            return;
+        }
         List<String> calls = step.call().data().invocations().stream()
                 .map(chain -> expression(chain, step))
                 .filter(call -> !call.isEmpty())

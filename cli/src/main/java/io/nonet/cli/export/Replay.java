@@ -63,6 +63,10 @@ record Replay(
 
         /** One that was interrupted is replayed as far as it had got. */
         int exitCode() {
+            if (JobSteps.startsJobs(call)) {
+                // The record lacks the jobs that could not even be submitted.
+                return call.invokes(JobSteps.FAILS) ? ExitCode.FAILED : ExitCode.OK;
+            }
             return recorded.exitCode().orElse(ExitCode.OK);
         }
 

@@ -71,7 +71,7 @@ final class ReplayReader {
         }
         if (reader.steps.isEmpty() && reader.omissions.isEmpty()) {
             throw new WrongFileException("Cannot replay the run " + name
-                    + ": it has no fault, operation or nonet exec. Calls past Nonet are not recorded.");
+                    + ": it has no job, fault, operation or nonet exec. Calls past Nonet are not recorded.");
         }
         if (history.isEmpty()) {
             reader.warnings.add(
@@ -102,13 +102,20 @@ final class ReplayReader {
                 .map(Call::new);
         boolean changedFaults =
                 !command.observations().values(Observation.Fault.class).isEmpty();
-        if (name.equals("down") || (isWrongUsage(call, command) && !changedFaults)) {
+        boolean hasNoNews = name.equals("up") && call.filter(own -> !JobSteps.startsJobs(own)).isPresent();
+        if (name.equals("down") || hasNoNews || (isWrongUsage(call, command) && !changedFaults)) {
             return;
         }
         if (OPENING.contains(name)) {
             warnings.add("Not captured: calls that went past Nonet after nonet " + name + ".");
         } else if (call.isEmpty()) {
-            omit(command, name.equals("image") ? "the record has no images" : "it is no fault, operation or exec");
+            omit(
+                    command,
+                    switch (name) {
+                        case "image" -> "the record has no images";
+                        case "up" -> "it did not end, or its jobs had builds, a dispatch, or only some had stand-ins";
+                        default -> "it is no fault, operation or exec";
+                    });
         } else if (command.exitCode().isEmpty() && !changedFaults) {
             omit(command, "it was interrupted or killed, or still runs");
         } else if (command.usedStandardInput()
@@ -176,7 +183,9 @@ final class ReplayReader {
             List<Lookup.Variable> lookups =
                     meanings.before(number, step.call(), recorded, new ClusterState(history, recorded.started()));
             Optional<Failure> failure = Failure.of(recorded, topology);
-            if (failure.isEmpty() && recorded.exitCode().orElse(ExitCode.OK) != ExitCode.OK) {
+            if (failure.isEmpty()
+                    && !JobSteps.startsJobs(step.call())
+                    && recorded.exitCode().orElse(ExitCode.OK) != ExitCode.OK) {
                 warnings.add("The record lacks the error of step " + number
                         + ", as when it had a terminal. So another error can pass for it.");
             }

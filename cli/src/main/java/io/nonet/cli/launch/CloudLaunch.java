@@ -33,12 +33,15 @@ import picocli.CommandLine.Option;
  * The options for a launch on DigitalOcean, and its preparation: shows what it costs, and creates nothing before the
  * user has accepted the price.
  */
-final class CloudLaunch extends CommandOptions {
+public final class CloudLaunch extends CommandOptions {
+    public static final String DRY_RUN =
+            "Launch nothing. With --like, list what becomes of each setting. On DigitalOcean, check whether the launch is possible, and what it costs.";
+
     /** The names of these options. */
-    static final List<String> OPTIONS = List.of("--region", "--size", "--max-cost", "--yes", "--operator");
+    public static final List<String> OPTIONS = List.of("--region", "--size", "--max-cost", "--yes", "--operator");
 
     /** Shorter than on Docker, since droplets cost money every hour. */
-    static final Duration DEFAULT_LIFETIME = Duration.ofHours(4);
+    public static final Duration DEFAULT_LIFETIME = Duration.ofHours(4);
 
     /** Launching and setting up droplets can take this long. */
     private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(10);
@@ -92,7 +95,7 @@ final class CloudLaunch extends CommandOptions {
      *
      * @throws EnvironmentUnusableException if the launch is not possible
      */
-    Quote quote(CliContext context, Topology topology, Duration lifetime, Binaries binaries) {
+    public Quote quote(CliContext context, Topology topology, Duration lifetime, Binaries binaries) {
         if (lifetime.compareTo(SHORTEST_LIFETIME) < 0) {
             throw wrong("--ttl: expected at least 10m on DigitalOcean, where a launch can take that long");
         }
@@ -133,7 +136,7 @@ final class CloudLaunch extends CommandOptions {
     }
 
     /** The result of {@code --dry-run}. */
-    static String describe(Quote quote, boolean json) {
+    public static String describe(Quote quote, boolean json) {
         if (!json) {
             return "The launch is possible, from image " + quote.image() + " in private network " + quote.range()
                     + ".\n" + price(quote);
@@ -163,7 +166,7 @@ final class CloudLaunch extends CommandOptions {
      *
      * @throws EnvironmentUnusableException if the user does not accept, or accepts too late
      */
-    Launch accept(CliContext context, Quote quote, Duration limit, Keep keep, String command) {
+    public Launch accept(CliContext context, Quote quote, Duration limit, Keep keep, String command) {
         DigitalOcean account = context.droplets().account();
         context.terminal().say(price(quote));
         Quote accepted = yes ? quote : confirm(context, quote);

@@ -4,7 +4,7 @@ import io.nonet.cli.command.CliCommand.CommandOptions;
 import picocli.CommandLine.Option;
 
 /** The option {@code --on}, which chooses the provider. */
-final class ProviderOption extends CommandOptions {
+public final class ProviderOption extends CommandOptions {
     private enum Provider {
         DOCKER,
         DIGITALOCEAN
@@ -18,12 +18,12 @@ final class ProviderOption extends CommandOptions {
     private Provider provider = Provider.DOCKER;
 
     /** Whether the user chose DigitalOcean rather than Docker. */
-    boolean isCloud() {
+    public boolean isCloud() {
         return provider == Provider.DIGITALOCEAN;
     }
 
     /** Whether the value of {@code --binaries} is a word, as it must be on DigitalOcean. On Docker it is a folder. */
-    boolean isWord(String binaries) {
+    public boolean isWord(String binaries) {
         if ("upload".equalsIgnoreCase(binaries) || "download".equalsIgnoreCase(binaries)) {
             requireCloudFor("--binaries");
         } else if (isCloud()) {
@@ -33,7 +33,7 @@ final class ProviderOption extends CommandOptions {
     }
 
     /** Checks that an option was not given for Docker. */
-    void requireCloudFor(String option) {
+    public void requireCloudFor(String option) {
         if (!isCloud() && isGiven(option)) {
             throw wrong(option + ": expected with --on digitalocean only");
         }

@@ -1,4 +1,4 @@
-/** Commands that launch, list, upgrade, stop and remove clusters: {@code nonet up}, {@code nonet down} and the like. */
+/** The launch of clusters, and the commands that list, stop and remove them, such as {@code nonet down}. */
 @NullMarked
 package io.nonet.cli.launch;
 

@@ -20,12 +20,16 @@ import io.nonet.observe.RunFileReader;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.KeptRun;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.trial.internal.run.LastingStart.Outcome;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class CommandRecorder {
-    /** These change nothing. The dashboard records each of its buttons. */
+    /** These change nothing. The dashboard records each of its buttons, and {@code up} its jobs. */
     private static final Set<String> UNRECORDED =
             Set.of("up", "status", "faults", "logs", "report", "dashboard", "hold-ways");
 
@@ -88,13 +92,56 @@ public final class CommandRecorder {
      * @param inputs see {@link CliCommand#inputs}
      */
     public void connected(ProvisionedCluster found, Cluster cluster, List<String> inputs) {
-        String command = words.get(0);
+        if (!UNRECORDED.contains(words.get(0))) {
+            record(found, cluster, inputs);
+        }
+    }
+
+    /** The same for {@code nonet up} once it turns to its jobs. Returns the folder of the cluster's run, if it has one. */
+    public Optional<RunFolder> startsJobs(ProvisionedCluster found, Cluster cluster) {
+        record(found, cluster, List.of());
+        return ClusterRuns.runOf(found).map(kept -> RunFolder.of(kept.folder()));
+    }
+
+    /**
+     * Adds the jobs that it has submitted, so that a replay can start them.
+     *
+     * @param files as the user has given them
+     */
+    public synchronized void startedJobs(
+            Cluster cluster, List<JobFile> files, List<Outcome> outcomes, boolean allowsPrivileged) {
+        if (output == null) {
+            return;
+        }
+        KeptRun kept = output.run();
+        String stem = output.path().toString().replaceFirst("\\.json$", "-");
+        try {
+            StoredValues.lend(cluster.directory(), stored -> {
+                RecordedJobs jobs = new RecordedJobs(cluster, files, outcomes, allowsPrivileged, stored);
+                int number = 0;
+                for (Map.Entry<String, String> text : jobs.texts.entrySet()) {
+                    Path copy = Path.of(stem + number++);
+                    RunFolder.of(kept.folder()).attach(kept.folder().relativize(copy).toString(), SecretMask.text(text.getValue(), stored));
+                    timeline.record(new CommandInput(
+                            text.getKey(), Optional.of(kept.folder().relativize(copy).toString())));
+                }
+                for (String folder : jobs.folders) {
+                    timeline.record(input(kept, folder, Path.of(stem + number++), stored));
+                }
+                jobs.call().ifPresent(timeline::record);
+            });
+        } catch (IOException | RuntimeException e) {
+            giveUp(e);
+        }
+    }
+
+    private void record(ProvisionedCluster found, Cluster cluster, List<String> inputs) {
         Optional<KeptRun> run = ClusterRuns.runOf(found);
-        if (UNRECORDED.contains(command) || run.isEmpty()) {
+        if (run.isEmpty()) {
             return;
         }
         begin(run.get(), cluster, inputs);
-        if (!TRACED.contains(command)) {
+        if (!TRACED.contains(words.get(0))) {
             long from = cluster.timeline().nanos();
             cluster.timeline().addListener(seen -> {
                 if (seen.nanos() > from) {

@@ -7,9 +7,9 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.cli.launch.CloudLaunch;
 import io.nonet.cli.launch.CloudRun;
 import io.nonet.cli.launch.TopologyOptions;
-import io.nonet.cli.launch.UpCommand;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
@@ -190,7 +190,7 @@ public final class ScenarioCommand extends CliCommand {
         @Mixin
         private final CloudRun cloud = new CloudRun();
 
-        @Option(names = "--dry-run", description = UpCommand.DRY_RUN)
+        @Option(names = "--dry-run", description = CloudLaunch.DRY_RUN)
         private boolean dryRun;
 
         @Override

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Tells of each problem what happened, why, and what to change. No change is told twice. For one use. */
-final class ProblemText {
+public final class ProblemText {
     /** Beyond these a problem gets only its title, unless the result is verbose. */
     private static final int MOST_LINES = 26;
 
@@ -24,14 +24,14 @@ final class ProblemText {
     private final Set<List<String>> told = new HashSet<>();
 
     /** @param shown the name of a job file for the user */
-    ProblemText(UnaryOperator<String> shown, boolean isVerbose) {
+    public ProblemText(UnaryOperator<String> shown, boolean isVerbose) {
 
         this.shown = shown;
         this.isVerbose = isVerbose;
     }
 
     /** With the advice for the jobs that have survived at the end. */
-    List<String> lines(Diagnosis diagnosis) {
+    public List<String> lines(Diagnosis diagnosis) {
         List<Problem> problems = diagnosis.problems();
         List<String> lines = new ArrayList<>();
         boolean hasRoom = true;

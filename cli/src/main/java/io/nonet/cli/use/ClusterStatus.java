@@ -141,6 +141,21 @@ public record ClusterStatus(CheckedStatus status) {
         return lines;
     }
 
+    /** The status as text, and the commands to use the cluster with. */
+    public List<String> withNextSteps(Instant now, boolean throughSsh) {
+        String name = nameOption(name());
+        List<String> lines = new ArrayList<>(lines(now, throughSsh));
+        lines.addAll(List.of(
+                "",
+                "Next steps:",
+                "  eval \"$(./nonet env" + name + ")\"",
+                topology().hasConsul() ? "  consul members" : "  nomad server members",
+                "  nomad node status",
+                "  ./nonet ui" + name,
+                "  ./nonet down" + name));
+        return lines;
+    }
+
     private String votersLine(Agent agent, List<String> names) {
         if (names.isEmpty()) {
             return agent.title() + "'s voters: unknown.";

@@ -2,12 +2,14 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Namespaces;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.Mounts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What a job needs in the cluster, such as Consul keys and host volumes. It is set up before the job is planned. Keys and variables are
@@ -201,13 +203,24 @@ public record JobNeeds(
     }
 
     /** Provides the keys, variables and the mesh's settings in a cluster, and creates the job's namespace if it is missing. */
-    void setUp(Cluster cluster, String namespace) {
+    void setUp(Cluster cluster, String namespace, KeptData data) {
         if (!namespace.equals(Namespaces.DEFAULT)
                 && !cluster.nomad().namespaces().list().contains(namespace)) {
             cluster.nomad().namespaces().create(namespace);
         }
-        consulKeys.forEach((key, value) -> cluster.consul().kv().put(key, value));
-        nomadVariables.forEach(cluster.nomad().inNamespace(namespace).variables()::put);
+        consulKeys.forEach((key, value) -> data.putValue(
+                KeptData.KEY + key,
+                "Consul",
+                value,
+                () -> cluster.consul().kv().get(key).isPresent(),
+                () -> cluster.consul().kv().put(key, value)));
+        var variables = cluster.nomad().inNamespace(namespace).variables();
+        nomadVariables.forEach((path, items) -> data.putValue(
+                KeptData.VARIABLE + path,
+                namespace,
+                new TreeMap<>(items),
+                () -> variables.read(path).isPresent(),
+                () -> variables.put(path, items)));
         mesh.setUp(cluster);
     }
 

@@ -5,6 +5,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.observe.FileErrors;
@@ -49,13 +50,15 @@ final class JobVolumes {
 
     private final Cluster cluster;
     private final JobNeeds needs;
+    private final KeptData data;
     private final List<GroupBlock> groups;
     private final List<NodeSpec> clients;
     private final Set<String> names;
     private final List<String> madePaths = new ArrayList<>();
     private VolumeLayout layout;
 
-    private JobVolumes(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
+    private JobVolumes(Cluster cluster, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
+        this.data = data;
         this.cluster = cluster;
         this.needs = job.file().needs();
         this.groups = job.model().groups();
@@ -70,12 +73,18 @@ final class JobVolumes {
      * @param together the jobs that will run with it
      * @throws JobFileException if a folder cannot be read, or the clients cannot have a volume in the way that was asked for
      */
-    static JobVolumes provide(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
-        JobVolumes volumes = new JobVolumes(cluster, job, together);
+    static JobVolumes provide(Cluster cluster, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
+        JobVolumes volumes = new JobVolumes(cluster, job, together, data);
         boolean isConfigured = volumes.provideVolumes();
         volumes.providePaths();
-        if (isConfigured || volumes.needs.registry().isGiven()) {
-            volumes.restart(volumes.needs.registry());
+        JobNeeds.Registry registry = volumes.needs.registry();
+        List<Object> access = List.of(registry.mirror(), registry.login(), registry.proxy());
+        boolean isNewRegistry = registry.isGiven() && !data.wasGiven("registry", access);
+        if (isNewRegistry) {
+            volumes.restart(registry);
+            data.remember("registry", access);
+        } else if (isConfigured) {
+            volumes.restart(JobNeeds.NONE.registry());
         }
         return volumes;
     }
@@ -214,8 +223,13 @@ final class JobVolumes {
                 target -> copy(given, cluster.machine(target.getKey()), target.getValue()));
     }
 
-    private static void copy(Path given, Machine machine, String target) {
-        if (VolumeLayout.isNonets(target)) {
+    private void copy(Path given, Machine machine, String target) {
+        if (data.isKept()
+                && !machine.exec(TIMEOUT, List.of("ls", "-A", target)).stdout().isEmpty()) {
+            return;
+        }
+        // A task that runs would keep the folder that was removed.
+        if (VolumeLayout.isNonets(target) && !data.isKept()) {
             machine.exec(TIMEOUT, List.of("rm", "-rf", target));
         }
         machine.exec(TIMEOUT, List.of("mkdir", "-p", "-m", "0777", target));

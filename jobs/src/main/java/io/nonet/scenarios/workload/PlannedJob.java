@@ -7,6 +7,7 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
 /**
  * A job that Nomad's plan can place in this cluster. Nothing has started yet.
  *
- * @param counts the number of new allocations by group
+ * @param counts the number of allocations that each group will have
  * @param substitutes what runs in place of things that its file names
  * @param model what Nonet has read from the job; its type is not part of the API
  */
@@ -131,17 +132,23 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     private static PlannedJob plan(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
+        return plan(cluster, job, together, KeptData.NONE);
+    }
+
+    /** The same for any job, on a cluster that may keep its data. For Nonet's own modules only. */
+    public static PlannedJob plan(Cluster cluster, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
         if (together.isEmpty()) {
             job.requireArtifactsUsed(List.of(job));
         }
         try {
-            return provideAndPlan(cluster, job, together);
+            return provideAndPlan(cluster, job, together, data);
         } catch (JobFileException e) {
             throw e.without(cluster.timeline().redaction());
         }
     }
 
-    private static PlannedJob provideAndPlan(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
+    private static PlannedJob provideAndPlan(
+            Cluster cluster, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
         JobFile file = job.file();
         cluster.timeline().keepSecret(GivenValues.toHide(file));
         Topology topology = cluster.topology();
@@ -156,9 +163,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         JobSpec spec = ClientProperties.redirect(
                 fitToVersion(topology, job, text -> Notes.add(cluster.timeline(), FindingType.PROVIDED, text)),
                 topology);
-        Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec));
-        JobVolumes volumes = JobVolumes.provide(cluster, job, together);
-        file.needs().setUp(cluster, spec.namespace());
+        Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec, data));
+        JobVolumes volumes = JobVolumes.provide(cluster, job, together, data);
+        file.needs().setUp(cluster, spec.namespace(), data);
         PlannedJob planned;
         try {
             planned = new PlannedJob(spec, planAllocations(cluster, job, spec, volumes));
@@ -242,7 +249,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     /**
-     * Has Nomad plan the job; returns the number of new allocations by group.
+     * Has Nomad plan the job; returns the number of allocations that each group will have.
      *
      * @throws JobFileException if Nomad cannot place all allocations
      */
@@ -273,7 +280,13 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         Map<String, Integer> counts = new HashMap<>();
         for (GroupBlock group : job.model().groups()) {
             String name = group.name();
-            counts.put(name, (int) plan.updates(name).place());
+            JobPlan.GroupUpdates updates = plan.updates(name);
+            long staying = updates.ignore() + updates.migrate() + updates.inPlaceUpdate() + updates.destructiveUpdate();
+            // Nomad also counts some that have ended as ignored.
+            long most = job.model().isEverywhere()
+                    ? cluster.topology().nomadClients().size()
+                    : group.count();
+            counts.put(name, (int) Math.max(updates.place(), Math.min(most, updates.place() + staying)));
         }
         return counts;
     }
@@ -315,7 +328,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         return spec.type().endsWith("batch");
     }
 
-    /** The number of new allocations over all groups. */
+    /** The number of allocations over all groups. */
     public int count() {
         return counts.values().stream().mapToInt(Integer::intValue).sum();
     }

@@ -9,6 +9,7 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.values.Texts;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** Gives a cluster's Vault the engines and secrets that a job reads. What is there stays, such as that of other jobs. */
@@ -37,8 +39,10 @@ final class VaultSetUp {
     private final AdaptedJob job;
     private final VaultNeeds needs;
     private final JobSecrets secrets;
+    private final KeptData data;
 
-    private VaultSetUp(Cluster cluster, AdaptedJob job) {
+    private VaultSetUp(Cluster cluster, AdaptedJob job, KeptData data) {
+        this.data = data;
         this.cluster = cluster;
         this.vault = cluster.vault().client();
         this.job = job;
@@ -52,9 +56,9 @@ final class VaultSetUp {
      * @param fitted the job as it will run
      * @throws JobFileException if a template would wait in vain, or Vault refuses what the user gave
      */
-    static List<String> provide(Cluster cluster, AdaptedJob job, JobSpec fitted) {
+    static List<String> provide(Cluster cluster, AdaptedJob job, JobSpec fitted, KeptData data) {
         try {
-            return job.usesVault() ? new VaultSetUp(cluster, job).provide(fitted) : List.of();
+            return job.usesVault() ? new VaultSetUp(cluster, job, data).provide(fitted) : List.of();
         } catch (ApiException e) {
             throw e.status() == 400
                     ? new JobFileException(
@@ -67,7 +71,11 @@ final class VaultSetUp {
         needs.setUp().ifPresent(this::runOnce);
         Engines engines = mount();
         Map<Secret, ObjectNode> given = secrets.givenIn(engines);
-        given.forEach((secret, values) -> change(secret, old -> old.setAll(values)));
+        given.forEach((secret, values) -> data.putGiven(
+                "secret " + secret,
+                new TreeSet<>(values.properties().stream().map(Object::toString).toList()),
+                () -> secret.read(vault).isPresent(),
+                () -> change(secret, old -> old.setAll(values))));
         List<String> missing = secrets.missing(engines, secret -> secret.read(vault));
         for (SecretRead read : secrets.reads) {
             engines.find(read).ifPresent(secret -> prepare(read, secret));

@@ -39,8 +39,12 @@ public final class Parser implements AutoCloseable {
      * @throws JobFileException if a file is wrong, or Nomad calls a job invalid that will run
      */
     public List<AdaptedJob> read(List<JobFile> files, Topology base, boolean withBatchJobs) {
-        List<AdaptedJob> jobs =
-                JobFile.together(files).stream().map(file -> read(file, base)).toList();
+        return readEach(JobFile.together(files), base, withBatchJobs);
+    }
+
+    /** The same for files that know which of their variables are for others. */
+    public List<AdaptedJob> readEach(List<JobFile> files, Topology base, boolean withBatchJobs) {
+        List<AdaptedJob> jobs = files.stream().map(file -> read(file, base)).toList();
         jobs.forEach(job -> job.requireArtifactsUsed(jobs));
         // One that lacks a variable is refused for that.
         List<AdaptedJob> complete = ParsedJobs.running(jobs, withBatchJobs).stream()

@@ -205,6 +205,11 @@ public final class TopologyChoice {
         }
     }
 
+    /** For a cluster that runs already: the agents' files are then neither summed up nor validated. */
+    public void passOverAgentsFiles() {
+        inFile().or(() -> derived).flatMap(Topology::like).ifPresent(like -> told.add(like.folder()));
+    }
+
     /** As if the command line had {@code --offline}. */
     public void goOffline() {
         offline = true;

@@ -34,14 +34,37 @@ public record JobFilter(
         names = List.copyOf(names);
     }
 
+    /** The jobs as the file lists them, whatever has changed in the repository. Otherwise as {@link #choose}. */
+    public Repository chooseListed(
+            Host host, Frontend frontend, JobsFile file, TopologyChoice topology, Settings given) {
+        return new Repository(
+                host,
+                frontend,
+                file,
+                topology,
+                given,
+                listed(file, given),
+                Map.of(),
+                Optional.empty(),
+                false,
+                Hidden.of(DeclaredSecrets.of(file, host.environment())),
+                List.of(),
+                isDryRun,
+                renders);
+    }
+
+    private List<JobEntry> listed(JobsFile file, Settings given) {
+        return file.jobs().stream()
+                .filter(job -> names.isEmpty() || names.contains(job.name()))
+                .map(job -> job.with(given.all()))
+                .toList();
+    }
+
     /** The jobs to try, with the given settings on top of their own. The host must be in the file's folder. */
     public Repository choose(Host host, Frontend frontend, JobsFile file, TopologyChoice topology, Settings given) {
         var unused = topology.inFile();
         Repository.requireValid(file, new RequestReader(host, frontend));
-        List<JobEntry> jobs = file.jobs().stream()
-                .filter(job -> names.isEmpty() || names.contains(job.name()))
-                .map(job -> job.with(given.all()))
-                .toList();
+        List<JobEntry> jobs = listed(file, given);
         List<String> notes = new ArrayList<>();
         Optional<ChangedJobs> changed = revision.map(base -> Changes.since(file.folder(), base))
                 .or(() -> Changes.uncommitted(file.folder()))

@@ -19,6 +19,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.NodeSpec;
@@ -63,6 +64,9 @@ public final class TrialJob {
     final RunningJob submitted;
 
     final Uptime uptime;
+
+    /** Whether Nonet has promoted the canaries of its start. */
+    public volatile boolean wasPromoted;
 
     TrialJob(Cluster cluster, ClusterTimers timers, JobFile file, PlannedJob planned) {
         this.file = file.name();
@@ -169,6 +173,22 @@ public final class TrialJob {
                                 .allMatch(service -> service.checks().isEmpty()
                                         || probes.stream().anyMatch(probe -> probe.coversChecksOf(service))));
         return isAsked ? Collections.min(List.of(byChecks, Requests.LATELY)) : byChecks;
+    }
+
+    /** Whether the version that was just submitted gets canaries that Nomad does not promote. Waits until it is scheduled. */
+    boolean hasCanariesToPromote() {
+        if (model.groups().stream()
+                .allMatch(group -> !group.update().settings().contains("canary")
+                        || group.update().settings().contains("auto_promote"))) {
+            return false;
+        }
+        Polling.await("the evaluation of job " + id(), Polling.SOON)
+                .until(() -> running.nomad().jobs().history(id()).evaluations().stream()
+                        .noneMatch(one -> one.status().equals("pending")));
+        return running.deployment()
+                .filter(deployment -> deployment.status().equals("running")
+                        && deployment.statusDescription().contains("requires manual promotion"))
+                .isPresent();
     }
 
     public boolean deploymentMayHang() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.ServiceBlock;
@@ -34,12 +35,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
 public final class TrialJobs {
@@ -90,6 +93,25 @@ public final class TrialJobs {
             }
         }
         return new TrialJobs(cluster, timers, List.copyOf(byId.values()));
+    }
+
+    /**
+     * The same for a cluster that keeps its data, and may run earlier versions of the jobs.
+     *
+     * @param refused gets each job that the clients cannot run, which is then left out
+     */
+    public static TrialJobs planKeeping(
+            Cluster cluster, List<AdaptedJob> jobs, KeptData data, BiConsumer<AdaptedJob, JobFileException> refused) {
+        ClusterTimers timers = ClusterTimers.of(cluster);
+        List<TrialJob> planned = new ArrayList<>();
+        for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
+            try {
+                planned.add(new TrialJob(cluster, timers, job.file(), PlannedJob.plan(cluster, job, jobs, data)));
+            } catch (JobFileException e) {
+                refused.accept(job, e);
+            }
+        }
+        return new TrialJobs(cluster, timers, planned);
     }
 
     public List<Group> groups() {
@@ -233,6 +255,16 @@ public final class TrialJobs {
         return waves;
     }
 
+    /** The jobs in the order in which they start. */
+    public List<TrialJob> inOrder() {
+        return waves(all, TrialJob::looksUp).stream().flatMap(List::stream).toList();
+    }
+
+    /** Some of these jobs. */
+    public TrialJobs only(List<TrialJob> some) {
+        return new TrialJobs(cluster, timers, some);
+    }
+
     /** Watches a start more closely than its waits do. An exception of its own ends the start. */
     public interface StartObserver {
         /** A job was submitted, or its work was launched. */
@@ -243,6 +275,16 @@ public final class TrialJobs {
 
         /** Returns once Nomad knows of each task that has ended. */
         default void awaitReports() {}
+
+        /** Whether a job is to be submitted now; else Nomad has it already. */
+        default boolean isDue(TrialJob job) {
+            return true;
+        }
+
+        /** Whether a job takes over from an earlier version that runs. */
+        default boolean isUpdate(TrialJob job) {
+            return false;
+        }
     }
 
     /** A job that does not start, with what its wait has missed. */
@@ -258,12 +300,14 @@ public final class TrialJobs {
     public Optional<NotStarted> start(Collection<ServiceProbe> probes, StartObserver observer) {
         Map<TrialJob, StartWatch> watches = new LinkedHashMap<>();
         for (List<TrialJob> wave : waves(all, TrialJob::looksUp)) {
-            wave.forEach(job -> story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec())));
+            wave.stream().filter(observer::isDue).forEach(this::submit);
             wave.forEach(observer::submitted);
             for (TrialJob job : wave) {
                 Optional<String> problem = job.isBatch()
                         ? awaitEnd(job, observer)
-                        : awaitStart(job, watches.computeIfAbsent(job, this::watch), observer);
+                        : observer.isUpdate(job)
+                                ? awaitUpdate(job)
+                                : awaitStart(job, watches.computeIfAbsent(job, this::watch), observer);
                 if (problem.isPresent()) {
                     return Optional.of(new NotStarted(job, problem.get()));
                 }
@@ -273,6 +317,24 @@ public final class TrialJobs {
                 ? Optional.empty()
                 : new TrialJobs(cluster, timers, List.copyOf(watches.keySet()))
                         .awaitDeployed(watches, probes, observer);
+    }
+
+    public void submit(TrialJob job) {
+        story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec()));
+    }
+
+    /** Waits as a test does after an update, and promotes the canaries that wait for an operator. Returns why it has failed. */
+    private Optional<String> awaitUpdate(TrialJob job) {
+        try {
+            if (job.hasCanariesToPromote()) {
+                job.running.promote();
+                job.wasPromoted = true;
+            }
+            job.running.awaitHealthy();
+            return Optional.empty();
+        } catch (TaskEndedException | ConditionTimeoutException e) {
+            return Optional.of(Story.reason(e));
+        }
     }
 
     private StartWatch watch(TrialJob job) {

@@ -51,15 +51,17 @@ final class JobStart implements AutoCloseable {
     /**
      * Why the jobs do not start.
      *
+     * @param job the id of the one that the problem is about
      * @param excuse trouble of the host or the cluster that may explain it
      * @param wasOnlySlow whether no task has failed, and none idles
      * @param problems without secrets
      */
-    record Failure(String problem, Optional<String> excuse, boolean wasOnlySlow, List<Problem> problems) {
+    record Failure(String job, String problem, Optional<String> excuse, boolean wasOnlySlow, List<Problem> problems) {
         /** Tasks get a smaller share of the processors than the control does, so they starve before that shows it. */
         Failure besideOtherClusters(double loadPerProcessor) {
             return wasOnlySlow && excuse.isEmpty() && loadPerProcessor > 2
                     ? new Failure(
+                            job,
                             problem,
                             Optional.of("the trial's other clusters shared its busy processors"),
                             true,
@@ -106,7 +108,8 @@ final class JobStart implements AutoCloseable {
             TrialJob job = stuck.get(0).job();
             String why = stuck.get(0).facts().cause().withItsFix()
                     + stuck.get(0).facts().start().inNomadsWords();
-            return Optional.of(new Failure(reason(job, why), Optional.empty(), false, inquiry.problems(stuck)));
+            return Optional.of(
+                    new Failure(job.id(), reason(job, why), Optional.empty(), false, inquiry.problems(stuck)));
         }
     }
 
@@ -137,19 +140,27 @@ final class JobStart implements AutoCloseable {
             Origin origin = failed.job().model.groups().get(0).origin();
             Problem problem = StartInquiry.problemsOf(failed.job()).unexplained(failed.reason(), origin);
             return excusable(
-                    reason(failed.job(), failed.reason()), troubles, true, inquiry.withoutSecrets(List.of(problem)));
+                    failed.job(),
+                    reason(failed.job(), failed.reason()),
+                    troubles,
+                    true,
+                    inquiry.withoutSecrets(List.of(problem)));
         }
         StartFacts worst = stuck.get(0).facts();
         String reason = reason(stuck.get(0).job(), worst.cause().withItsFix() + "\n" + failed.reason());
         if (worst.blamesTheJob() || (!worst.mayBeSlowness() && starts.failsTwice(worst))) {
             starts.failedForGood(place);
-            return new Failure(reason, Optional.empty(), false, inquiry.problems(stuck));
+            return new Failure(stuck.get(0).job().id(), reason, Optional.empty(), false, inquiry.problems(stuck));
         }
-        return excusable(reason, troubles, worst.mayBeSlowness(), inquiry.problems(stuck));
+        return excusable(stuck.get(0).job(), reason, troubles, worst.mayBeSlowness(), inquiry.problems(stuck));
     }
 
     private Failure excusable(
-            String reason, Optional<Troubles> troubles, boolean mayBeSlowness, List<Problem> problems) {
+            TrialJob failed,
+            String reason,
+            Optional<Troubles> troubles,
+            boolean mayBeSlowness,
+            List<Problem> problems) {
         Map<Group, TaskEvents> events = new HashMap<>();
         Set<Group> down = new HashSet<>();
         for (TrialJob job : jobs.all) {
@@ -170,6 +181,7 @@ final class JobStart implements AutoCloseable {
         }
         Instant zero = timeline.instant().minusNanos(timeline.nanos());
         return new Failure(
+                failed.id(),
                 reason,
                 troubles.filter(some -> new TroubledTime(some, Limits.DEFAULT.requestTimeout(), events, zero, down)
                                 .explainsTheOutcome())

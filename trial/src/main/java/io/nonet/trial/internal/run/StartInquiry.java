@@ -72,6 +72,16 @@ final class StartInquiry implements TrialJobs.StartObserver {
     }
 
     @Override
+    public boolean isDue(TrialJob job) {
+        return place.takesJob(job);
+    }
+
+    @Override
+    public boolean isUpdate(TrialJob job) {
+        return place.runsEarlierVersionOf(job);
+    }
+
+    @Override
     public void look() {
         if (timeline.since(lastLook).compareTo(BETWEEN_LOOKS) < 0) {
             return;

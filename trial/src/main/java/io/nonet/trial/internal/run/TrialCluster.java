@@ -5,6 +5,7 @@ import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.jobs.TrialJob;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,15 @@ public interface TrialCluster {
 
     default boolean takes(Disturbance disturbance) {
         return true;
+    }
+
+    /** Returns whether a job has to be submitted, which then happens. */
+    default boolean takesJob(TrialJob job) {
+        return true;
+    }
+
+    default boolean runsEarlierVersionOf(TrialJob job) {
+        return false;
     }
 
     /** The jobs are about to start, and the user's engine has pulled their images if it can. */

@@ -11,7 +11,7 @@ class JobStartTest {
     @ParameterizedTest
     @CsvSource({"true, 5, true", "true, 1, false", "false, 5, false"})
     void onlyASlowStartOnBusyProcessorsIsRepeatedAlone(boolean wasOnlySlow, double load, boolean isExcused) {
-        assertThat(new JobStart.Failure("", Optional.empty(), wasOnlySlow, List.of())
+        assertThat(new JobStart.Failure("web", "", Optional.empty(), wasOnlySlow, List.of())
                         .besideOtherClusters(load)
                         .excuse()
                         .isPresent())

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** A cluster that other commands may change or remove while a dashboard shows it. Only one thread may call {@link #refresh}. */
-final class FollowedCluster {
+final class ShownCluster {
     /** DigitalOcean limits the calls to its API, so the provider is asked this rarely while the machines stay as they are. */
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 
@@ -31,7 +31,7 @@ final class FollowedCluster {
     private Instant askedAt;
 
     /** @param prepare gets each connection to the cluster before it is used */
-    FollowedCluster(CliContext context, String name, UnaryOperator<Cluster> prepare) {
+    ShownCluster(CliContext context, String name, UnaryOperator<Cluster> prepare) {
         this.context = context;
         this.prepare = prepare;
         this.cluster = prepare.apply(context.attach(name));

@@ -1,4 +1,6 @@
-package io.nonet.cli.launch;
+package io.nonet.cli.up;
+
+import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
@@ -6,13 +8,26 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.dashboard.DashboardCommand;
+import io.nonet.cli.launch.CloudLaunch;
+import io.nonet.cli.launch.Launch;
+import io.nonet.cli.launch.ProviderOption;
+import io.nonet.cli.launch.TopologyOptions;
+import io.nonet.cli.trial.TerminalFrontend;
 import io.nonet.cli.use.ClusterStatus;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.Lease;
 import io.nonet.cluster.Project;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.digitalocean.Quote;
 import io.nonet.digitalocean.internal.Binaries;
+import io.nonet.jobs.internal.KeptData;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.pipeline.internal.LastingJobs;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.EnvoyImages;
 import io.nonet.topology.Agent;
@@ -21,12 +36,15 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.file.TopologyFile;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -35,17 +53,21 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "up",
-        header = "Launch a cluster and wait until it is ready.",
+        header = "Launch a cluster, and start your jobs in it.",
         description = {
             "Launches a cluster and returns when it is ready: three Consul servers, three Nomad servers"
                     + " and three Nomad clients, or the nodes of a layout or a topology file. Without --config that is nonet.yaml in this folder, if there is one.",
-            "Ctrl-C removes everything created so far.",
+            "With job files it fits the cluster to them, starts them, and leaves them running. If this project's cluster runs already,"
+                    + " it submits only the jobs that have changed, and keeps all data. It exits with 1 if a job does not start.",
+            "Until the cluster is ready, Ctrl-C removes everything created so far.",
             "On DigitalOcean it shows the price and asks before it creates anything that costs money."
                     + " Droplets cost money until nonet down or their --ttl, when a background process on this computer removes them."
                     + " If it is off then, the next command with the token does. There --binaries takes download (the default: each droplet downloads the official releases and checks their checksums) or upload (the programs of this computer's machine image)."
         },
         footer = {
             "  ./nonet up",
+            "  ./nonet up --like . jobs/",
+            "  ./nonet up --jobs --stand-ins",
             "  ./nonet up --layout three --acl --plain-api",
             "  ./nonet up --name other --ttl 8h",
             "  ./nonet up --consul 1.13.9 --nomad 1.4.3",
@@ -57,8 +79,8 @@ import picocli.CommandLine.Option;
             "  ./nonet up --on digitalocean --region sgp1 --ttl 2h --yes"
         })
 public final class UpCommand extends CliCommand {
-    public static final String DRY_RUN =
-            "Launch nothing. With --like, list what becomes of each setting. On DigitalOcean, check whether the launch is possible, and what it costs.";
+    /** The name under which a cluster remembers the topology that its user chose, before that was fitted to jobs. */
+    private static final String LAUNCHED = "topology";
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST_LIFETIME = Duration.ofDays(3650);
@@ -112,17 +134,22 @@ public final class UpCommand extends CliCommand {
             description = "Then serve its dashboard until Ctrl-C, as nonet dashboard does; the cluster stays.")
     private boolean dashboard;
 
-    @Option(names = "--dry-run", description = DRY_RUN)
+    @Option(names = "--dry-run", description = CloudLaunch.DRY_RUN)
     private boolean dryRun;
 
     @Mixin
     private final TopologyOptions options = new TopologyOptions();
 
     @Mixin
+    private final UpJobs jobOptions = new UpJobs();
+
+    @Mixin
     private final ProviderOption provider = new ProviderOption();
 
     @Mixin
     private final CloudLaunch cloud = new CloudLaunch();
+
+    private @Nullable TopologyChoice choice;
 
     @Override
     protected void arrangeHelp(CommandLine line) {
@@ -133,6 +160,9 @@ public final class UpCommand extends CliCommand {
                 .add(
                         "The cluster",
                         "--config --no-config --consul-config --nomad-config --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
+                .add(
+                        "Jobs, and what they need",
+                        "--jobs " + UpJobs.KEYS.stream().map(Key::option).collect(Collectors.joining(" ")))
                 .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                 .add("The launch and its output", "--wait --keep --json --debug")
                 .arrangeOptions(line);
@@ -143,49 +173,123 @@ public final class UpCommand extends CliCommand {
         require("--ttl", lifetime, LONGEST_LIFETIME);
         require("--wait", limit, LONGEST_WAIT);
         CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
-        Optional<String> binaries = options.choice().binaries();
-
-        if (options.choice().binaries().filter(provider::isWord).isPresent()) {
-            options.choice().ignoreBinaries();
+        Optional<String> binaries = options.settings().text(TopologyKeys.BINARIES);
+        JobCluster wanted = jobOptions.cluster(
+                binaries.filter(provider::isWord).isPresent()
+                        ? options.settings().without(List.of(TopologyKeys.BINARIES))
+                        : options.settings());
+        choice = wanted.choice();
+        Optional<ProvisionedCluster> running = jobOptions.areGiven() && !dryRun ? running() : Optional.empty();
+        running.ifPresent(any -> choice().passOverAgentsFiles());
+        Topology chosen = topology();
+        Optional<LastingJobs> jobs = jobOptions.areGiven()
+                ? Optional.of(jobOptions.read(wanted, new TerminalFrontend(context, false)))
+                : Optional.empty();
+        if (running.isPresent()) {
+            requireLaunchedAs(chosen, running.get());
+            return finish(running.get().name(), jobs, wanted);
         }
-        Topology topology = topology();
-        warn(Release.warnings(topology));
-        if (topology.like().isEmpty()) {
+        warn(Release.warnings(chosen));
+        if (chosen.like().isEmpty() && jobs.isEmpty()) {
             provider.requireCloudFor("--dry-run");
         } else if (dryRun) {
-            options.choice().listing().forEach(json ? terminal::say : terminal::print);
+            choice().listing().forEach(json ? terminal::say : terminal::print);
         }
+        Optional<Topology> fitted = jobs.isPresent() ? jobs.get().fit(chosen) : Optional.of(chosen);
+        JobsResult refused = new JobsResult(jobs.map(LastingJobs::refused).orElse(List.of()), context.host()::shown);
+        if (fitted.isEmpty() || dryRun) {
+            refused.problems().forEach(terminal::say);
+        }
+        if (fitted.isEmpty()) {
+            return ExitCode.FAILED;
+        }
+        Topology topology = fitted.get();
         if (provider.isCloud()) {
             launchOnDigitalOcean(topology, Binaries.choose(binaries, context.environment()));
         } else if (!dryRun) {
             topology = launchOnDocker(topology);
         }
+        if (dryRun) {
+            return refused.exitCode();
+        }
+        KeptData.of(ClusterDirectory.of(context.workingDirectory(), topology.name()), Set.of())
+                .remember(LAUNCHED, describe(chosen));
         // Else the clients pull Envoy's image once a job needs it.
-        if (topology.connect()
-                && !dryRun
-                && (topology.offline() || context.environment().containsKey(EnvoyImages.VARIABLE))) {
+        if (topology.connect() && (topology.offline() || context.environment().containsKey(EnvoyImages.VARIABLE))) {
             try {
                 EnvoyImages.provide(context.attach(topology.name()));
             } catch (EnvironmentUnusableException e) {
                 warn(List.of(String.valueOf(e.getMessage())));
             }
         }
-        if (dashboard && !dryRun) {
+        return finish(topology.name(), jobs, wanted);
+    }
+
+    private TopologyChoice choice() {
+        return requireNonNull(choice);
+    }
+
+    private int finish(String cluster, Optional<LastingJobs> jobs, JobCluster wanted) {
+        int exitCode = jobs.isPresent() ? jobOptions.start(cluster, jobs.get(), wanted, json) : ExitCode.OK;
+        if (dashboard) {
             // With --json, standard output has only the JSON object.
-            DashboardCommand.show(
-                    context, topology.name(), cluster -> cluster, 0, false, json ? terminal::say : terminal::print);
+            DashboardCommand.show(context, cluster, same -> same, 0, false, json ? terminal::say : terminal::print);
         }
-        return ExitCode.OK;
+        return exitCode;
+    }
+
+    /** This project's cluster of the wanted name, if its launch has ended. */
+    private Optional<ProvisionedCluster> running() {
+        String wanted = name != null
+                ? ClusterCommand.requireValid(name)
+                : choice().inFile().orElseGet(Topology::nineNodes).name();
+        if (context.isOnDigitalOcean(wanted)) {
+            return Optional.of(context.launcherOf(wanted).find(wanted));
+        }
+        return provider.isCloud()
+                ? Optional.empty()
+                : new Project(context.workingDirectory())
+                        .find(context.engine().get(), wanted)
+                        .filter(found -> found.complete()
+                                && found.lease().filter(Lease::detached).isPresent());
+    }
+
+    /** Jobs must not seem to run with settings that their cluster lacks. A command that chooses none takes the cluster as it is. */
+    private void requireLaunchedAs(Topology chosen, ProvisionedCluster running) {
+        boolean chooses = choice().areGiven()
+                || choice().fileName().isPresent()
+                || !consulConfig.isEmpty()
+                || !nomadConfig.isEmpty();
+        ClusterDirectory directory = context.launcherOf(running.name()).directory(running);
+        if (chooses && !KeptData.of(directory, Set.of()).wasGiven(LAUNCHED, describe(chosen))) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + running.name()
+                            + " runs already, but with other nodes, versions or settings than these options and files choose.",
+                    "Remove it and its data with ./nonet down" + ClusterCommand.nameOption(running.name())
+                            + ", or launch a second one with --name. To start the jobs on it as it is, give only them and --no-config.");
+        }
+    }
+
+    private static String describe(Topology topology) {
+        return TopologyFile.write(topology.withName(Topology.nineNodes().name()))
+                + topology.configuration().stream().map(ConfigurationFile::text).toList();
     }
 
     private String repeatCommand(Topology topology) {
-        return (typedCommandLine() + " "
-                        + HumanText.commandLine(options.choice().untypedWords(topology)))
-                .strip();
+        String typed = jobOptions.areGiven()
+                ? "./nonet up "
+                        + HumanText.commandLine(Stream.of(
+                                        jobOptions.words(),
+                                        name == null ? List.<String>of() : List.of("--name", name),
+                                        options.settings().words(TopologyKeys.ALL))
+                                .flatMap(List::stream)
+                                .toList())
+                : typedCommandLine();
+        return (typed + " " + HumanText.commandLine(choice().untypedWords(topology))).strip();
     }
 
     private Topology topology() {
-        Topology topology = options.choice().topology();
+        Topology topology = choice().topology();
         TopologyBuilder builder = topology.toBuilder().name(name == null ? topology.name() : name);
         List<TopologyException> refusals = new ArrayList<>();
         for (Agent agent : Agent.values()) {
@@ -278,28 +382,12 @@ public final class UpCommand extends CliCommand {
     }
 
     private void report(ClusterStatus status) {
-        if (json) {
+        if (json && !jobOptions.areGiven()) {
             terminal.print(status.json().toPrettyString());
-        } else {
+        } else if (!json) {
             terminal.say("");
-            statusAndNextSteps(status, context.clock().instant(), provider.isCloud())
-                    .forEach(terminal::print);
+            status.withNextSteps(context.clock().instant(), provider.isCloud()).forEach(terminal::print);
         }
-    }
-
-    /** The status of a cluster, and the commands to use it with. */
-    static List<String> statusAndNextSteps(ClusterStatus status, Instant now, boolean throughSsh) {
-        String name = ClusterCommand.nameOption(status.name());
-        List<String> lines = new ArrayList<>(status.lines(now, throughSsh));
-        lines.addAll(List.of(
-                "",
-                "Next steps:",
-                "  eval \"$(./nonet env" + name + ")\"",
-                status.topology().hasConsul() ? "  consul members" : "  nomad server members",
-                "  nomad node status",
-                "  ./nonet ui" + name,
-                "  ./nonet down" + name));
-        return lines;
     }
 
     private void require(String option, Duration value, Duration longest) {

@@ -1,0 +1,95 @@
+package io.nonet.jobs.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.nonet.cluster.ClusterDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which of the things that a job needs are written into a cluster. On a cluster that keeps its data, what is there already is
+ * replaced only by a value that the user gives, and has not given the last time. Thread-safe.
+ */
+public final class KeptData {
+    /** For a test, whose jobs get all that they need anew. */
+    public static final KeptData NONE = new KeptData(Optional.empty(), Set.of());
+
+    public static final String KEY = "key ";
+    public static final String VARIABLE = "variable ";
+
+    private final Optional<ClusterDirectory> directory;
+    private final Set<String> given;
+
+    /** What the user has given, as checksums of the values by those of their names. */
+    private final Map<String, String> last = new TreeMap<>();
+
+    private KeptData(Optional<ClusterDirectory> directory, Set<String> given) {
+        this.directory = directory;
+        this.given = Set.copyOf(given);
+    }
+
+    /** @param given the paths of the user's own keys and variables, each after {@link #KEY} or {@link #VARIABLE}. Others are made up */
+    public static KeptData of(ClusterDirectory directory, Set<String> given) {
+        KeptData data = new KeptData(Optional.of(directory), given);
+        try {
+            if (Files.exists(directory.givenValues())) {
+                Files.readAllLines(directory.givenValues())
+                        .forEach(line -> data.last.put(line.replaceFirst(" .*", ""), line.replaceFirst(".* ", "")));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return data;
+    }
+
+    /** Whether the cluster keeps its data. */
+    public boolean isKept() {
+        return directory.isPresent();
+    }
+
+    /** Writes a key or a variable if that is due. */
+    public void putValue(String name, String namespace, Object value, BooleanSupplier exists, Runnable write) {
+        if (given.contains(name)) {
+            putGiven(name + " in " + namespace, value, exists, write);
+        } else if (!isKept() || !exists.getAsBoolean()) {
+            write.run();
+        }
+    }
+
+    /** The same for what only the user can have given. */
+    public void putGiven(String name, Object value, BooleanSupplier exists, Runnable write) {
+        if (!isKept() || !wasGiven(name, value) || !exists.getAsBoolean()) {
+            write.run();
+            remember(name, value);
+        }
+    }
+
+    /** Whether this is what {@link #remember} has last got. */
+    public synchronized boolean wasGiven(String name, Object value) {
+        return checksum(value).equals(last.get(checksum(name)));
+    }
+
+    public synchronized void remember(String name, Object value) {
+        directory.ifPresent(folder -> {
+            last.put(checksum(name), checksum(value));
+            folder.write(
+                    folder.givenValues(),
+                    last.entrySet().stream()
+                            .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
+                            .collect(Collectors.joining())
+                            .getBytes(UTF_8));
+        });
+    }
+
+    private static String checksum(Object value) {
+        return UUID.nameUUIDFromBytes(value.toString().getBytes(UTF_8)).toString();
+    }
+}
