@@ -70,7 +70,9 @@ public final class JobSteps {
             if (List.of(STAYS, PROMOTED, COMPLETES).contains(job.method())) {
                 String variable = variables.fresh("job");
                 run = "RunningJob " + variable + " = " + run;
-                waits.add(variable + (job.method().equals(PROMOTED) ? ".promote()" : "") + (job.method().equals(COMPLETES) ? ".awaitCompletion();" : ".awaitHealthy();"));
+                waits.add(variable
+                        + (job.method().equals(PROMOTED) ? ".promote()" : "")
+                        + (job.method().equals(COMPLETES) ? ".awaitCompletion();" : ".awaitHealthy();"));
             }
             statements.accept(run);
         }

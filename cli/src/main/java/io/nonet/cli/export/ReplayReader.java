@@ -102,7 +102,8 @@ final class ReplayReader {
                 .map(Call::new);
         boolean changedFaults =
                 !command.observations().values(Observation.Fault.class).isEmpty();
-        boolean hasNoNews = name.equals("up") && call.filter(own -> !JobSteps.startsJobs(own)).isPresent();
+        boolean hasNoNews = name.equals("up")
+                && call.filter(own -> !JobSteps.startsJobs(own)).isPresent();
         if (name.equals("down") || hasNoNews || (isWrongUsage(call, command) && !changedFaults)) {
             return;
         }

@@ -23,7 +23,6 @@ import io.nonet.observe.internal.KeptRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,9 +120,13 @@ public final class CommandRecorder {
                 int number = 0;
                 for (Map.Entry<String, String> text : jobs.texts.entrySet()) {
                     Path copy = Path.of(stem + number++);
-                    RunFolder.of(kept.folder()).attach(kept.folder().relativize(copy).toString(), SecretMask.text(text.getValue(), stored));
+                    RunFolder.of(kept.folder())
+                            .attach(
+                                    kept.folder().relativize(copy).toString(),
+                                    SecretMask.text(text.getValue(), stored));
                     timeline.record(new CommandInput(
-                            text.getKey(), Optional.of(kept.folder().relativize(copy).toString())));
+                            text.getKey(),
+                            Optional.of(kept.folder().relativize(copy).toString())));
                 }
                 for (String folder : jobs.folders) {
                     timeline.record(input(kept, folder, Path.of(stem + number++), stored));

@@ -1,12 +1,12 @@
 package io.nonet.cli.record;
 
-import io.nonet.jobs.internal.KeptData;
-import io.nonet.cluster.Cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.SecretMask;
 import io.nonet.cli.export.JobSteps;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.observe.Observation.CommandCalled;
 import io.nonet.observe.Observation.CommandCalled.Argument;
@@ -55,7 +55,11 @@ final class RecordedJobs {
      * @param stored the values that the cluster's record masks; gets those of the jobs
      */
     RecordedJobs(
-            Cluster cluster, List<JobFile> files, List<Outcome> outcomes, boolean allowsPrivileged, List<String> stored) {
+            Cluster cluster,
+            List<JobFile> files,
+            List<Outcome> outcomes,
+            boolean allowsPrivileged,
+            List<String> stored) {
         this.redaction = cluster.timeline().redaction();
         this.stored = stored;
         files.forEach(file -> addNeeds(file.needs()));
@@ -88,7 +92,8 @@ final class RecordedJobs {
         json.set("Job", withoutNulls(job.written().json().deepCopy()));
         String name = file(job.spec().id(), ".json", json.toPrettyString() + "\n");
         operands.add(name);
-        String wait = job.model().isParent() ? JobSteps.RUNS : job.model().isBatch() ? JobSteps.COMPLETES : JobSteps.STAYS;
+        String wait =
+                job.model().isParent() ? JobSteps.RUNS : job.model().isBatch() ? JobSteps.COMPLETES : JobSteps.STAYS;
         if (!outcome.isWell() || outcome.state() == State.PROMOTED) {
             wait = outcome.isWell() ? JobSteps.PROMOTED : JobSteps.FAILS;
         }
@@ -110,8 +115,9 @@ final class RecordedJobs {
         new TreeMap<>(needs.consulKeys()).forEach((key, value) -> {
             String name = key.replaceFirst("(?s).*/", "").replaceAll("[^\\w.-]", "_") + "=";
             options.add("--key=" + key + "="
-                    + redaction.apply(
-                            SecretMask.words(List.of(name + value), stored).get(0).substring(name.length())));
+                    + redaction.apply(SecretMask.words(List.of(name + value), stored)
+                            .get(0)
+                            .substring(name.length())));
         });
         addSecrets("--nomad-variable=", needs.nomadVariables());
         addSecrets("--secret=", needs.vault().secrets());
@@ -137,8 +143,8 @@ final class RecordedJobs {
     /** Masked as if the user had stored them by hand. */
     private void addSecrets(String option, Map<String, Map<String, String>> byPath) {
         new TreeMap<>(byPath).forEach((path, values) -> new TreeMap<>(values).forEach((key, value) -> {
-            String masked =
-                    SecretMask.words(List.of("vault", "kv", "v=" + value), stored).get(2);
+            String masked = SecretMask.words(List.of("vault", "kv", "v=" + value), stored)
+                    .get(2);
             options.add(option + path + "/" + key + masked.substring(1));
         }));
     }

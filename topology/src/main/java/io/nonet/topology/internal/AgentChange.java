@@ -82,6 +82,12 @@ public record AgentChange(Topology from, Topology to) {
                     "the split of Consul's ports.grpc and ports.grpc_tls, which Nonet sets itself",
                     false));
         }
+        boolean isAll = found.isEmpty() && !changesText();
+        from.like()
+                .flatMap(today -> to.like().flatMap(next -> today.withheld()
+                        .sources()
+                        .unreadChanges(next.withheld().sources(), isAll)))
+                .ifPresent(words -> found.add(new Difference(Agent.NOMAD, "files", "", words, false)));
         return List.copyOf(found);
     }
 

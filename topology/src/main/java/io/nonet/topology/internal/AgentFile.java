@@ -38,11 +38,33 @@ record AgentFile(String path, Agent agent, AgentSettings settings, AgentText tex
     }
 
     boolean isNamedServer() {
-        return name().matches("(?is).*(server|master).*") && !isNamedClient();
+        return hasWord("server|master") && !isNamedClient();
     }
 
     boolean isNamedClient() {
-        return name().matches("(?is).*(client|worker).*");
+        return hasWord("client|worker");
+    }
+
+    /** As a whole word of its name, or after the agent's. */
+    private boolean hasWord(String words) {
+        return name().matches("(?is)(.*[^a-z])?(consul|nomad)?(" + words + ")s?([^a-z].*)?");
+    }
+
+    /** Whether it adds only to servers. The blocks of a role decide, and else its name does. */
+    boolean isForServers() {
+        return isNamedServer() ? !hasOnlyBlocksOfClients() : isNamedClient() && hasOnlyBlocksOfServers();
+    }
+
+    boolean isForClients() {
+        return isNamedClient() ? !hasOnlyBlocksOfServers() : isNamedServer() && hasOnlyBlocksOfClients();
+    }
+
+    private boolean hasOnlyBlocksOfClients() {
+        return agent == Agent.NOMAD && settings.has("client", "plugin") && !settings.has("server");
+    }
+
+    private boolean hasOnlyBlocksOfServers() {
+        return agent == Agent.NOMAD && settings.has("server") && !settings.has("client", "plugin");
     }
 
     String name() {

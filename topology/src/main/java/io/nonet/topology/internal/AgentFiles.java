@@ -5,17 +5,27 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentText.Use;
 import io.nonet.topology.internal.Remarks.Obstacle;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses among the texts of a folder those that an agent would load, and reads them. */
 final class AgentFiles {
     static final String FOREIGN = "not an agent's configuration";
 
+    /** Such a file is an agent's, even if none of its keys can be read. */
+    private static final Pattern NAMED = Pattern.compile(
+            "(?is)(.*/)?((consul|nomad)([-_./](server|client|agent)s?[-_]?\\d*)?|(server|client)[-_.](consul|nomad))\\.(hcl|json)");
+
     private final String root;
     private final Remarks remarks;
+    private final Map<List<String>, Neighbours> neighbours = new HashMap<>();
 
     /** A valid text. The lines of its settings are those of the text. */
     private record Read(AgentText text, AgentSettings settings) {
@@ -23,9 +33,22 @@ final class AgentFiles {
             return AgentFile.folderOf(text.path());
         }
 
-        boolean isBeside(Read other) {
-            return other.text.kind().equals(text.kind()) && other.text.path().startsWith(folder());
+        /** Its folder and those above it. */
+        Stream<String> folders() {
+            return Stream.concat(
+                    Stream.iterate(folder(), one -> !one.isEmpty(), one -> one.replaceFirst("[^/]*/$", "")),
+                    Stream.of(""));
         }
+    }
+
+    /** What the files of one folder tell of the others. A file is sure if its keys alone show that it is an agent's. */
+    private static final class Neighbours {
+        /** Those of the sure files in and below it. */
+        final Set<Optional<Agent>> owners = new HashSet<>();
+
+        boolean hasSureFile;
+        /** Whether it is a folder such as {@code nomad.d}, and has a file. */
+        boolean isAgents;
     }
 
     private AgentFiles(String root, Remarks remarks) {
@@ -47,13 +70,27 @@ final class AgentFiles {
         List<Read> valid = texts.stream()
                 .flatMap(text -> reader.read(text, byPlaybooks).stream())
                 .toList();
+        valid.forEach(reader::tellNeighbours);
         List<AgentFile> files = new ArrayList<>();
         for (Read read : valid) {
-            reader.owner(read, valid)
-                    .filter(agent -> reader.isLoaded(read, agent, valid, byPlaybooks))
+            reader.owner(read)
+                    .filter(agent -> reader.isLoaded(read, agent, byPlaybooks))
                     .ifPresent(agent -> files.add(new Holes(agent, read.text, remarks).resolve(read.settings.all())));
         }
         return MachineFolders.arrange(files, remarks);
+    }
+
+    private Neighbours in(String folder, Read read) {
+        return neighbours.computeIfAbsent(List.of(read.text.kind(), folder), any -> new Neighbours());
+    }
+
+    private void tellNeighbours(Read read) {
+        in(read.folder(), read).isAgents |= isInOwnFolder(pathOf(read.text));
+        if (FileOwner.isDistinctive(read.settings)) {
+            Optional<Agent> owner = FileOwner.of(pathOf(read.text), read.settings);
+            in(read.folder(), read).hasSureFile = true;
+            read.folders().forEach(folder -> in(folder, read).owners.add(owner));
+        }
     }
 
     private String pathOf(AgentText text) {
@@ -84,7 +121,8 @@ final class AgentFiles {
             boolean isOfAgent = AgentText.hasAgentsKeys(code)
                     && (FileOwner.byName(pathOf(text)).isPresent()
                             || text.path().matches("(?s).*\\.(hcl|json)"));
-            if ((isLoaded || isOfAgent) && !isReplaced) {
+            boolean isNamed = NAMED.matcher(pathOf(text)).matches();
+            if ((isLoaded || isOfAgent || isNamed) && !isReplaced) {
                 refuse(text, e);
                 return Optional.empty();
             }
@@ -124,29 +162,21 @@ final class AgentFiles {
         }
     }
 
-    private Optional<Agent> owner(Read read, List<Read> all) {
+    private Optional<Agent> owner(Read read) {
         String path = pathOf(read.text);
-        List<Read> sure = all.stream()
-                .filter(other -> FileOwner.isDistinctive(other.settings) && read.isBeside(other))
-                .toList();
+        Neighbours sure = in(read.folder(), read);
         boolean isNamed = FileOwner.byFolder(path)
                 .or(() -> FileOwner.byName(read.text.path()))
                 .isPresent();
         boolean isHcl = read.text.path().endsWith(".hcl");
         if (!isNamed
-                && (sure.isEmpty()
-                        || (!isHcl
-                                && sure.stream()
-                                        .noneMatch(other -> other.folder().equals(read.folder()))))
+                && (sure.owners.isEmpty() || (!isHcl && !sure.hasSureFile))
                 && !(isHcl && read.text.use() == Use.FOUND && isCommon(read.folder()))) {
             skip(read.text, FOREIGN);
             return Optional.empty();
         }
         Optional<Agent> owner = FileOwner.of(path, read.settings).or(() -> {
-            List<Agent> near = sure.stream()
-                    .flatMap(other -> FileOwner.of(pathOf(other.text), other.settings).stream())
-                    .distinct()
-                    .toList();
+            List<Agent> near = sure.owners.stream().flatMap(Optional::stream).toList();
             return near.size() == 1 ? Optional.of(near.get(0)) : Optional.empty();
         });
         if (owner.isEmpty()) {
@@ -161,18 +191,14 @@ final class AgentFiles {
         return folder.matches("(?is)(.*/)?(common|shared|base|all)/.*");
     }
 
-    private boolean isLoaded(Read read, Agent agent, List<Read> all, Set<Agent> byPlaybooks) {
+    private boolean isLoaded(Read read, Agent agent, Set<Agent> byPlaybooks) {
         if (!read.text.use().isByPlaybook() && byPlaybooks.contains(agent)) {
             remarks.skip(read.text.file(), "the playbooks install other files");
             return false;
         }
         String path = pathOf(read.text);
         // A folder with nothing but sub-folders has one for each role, and the agent is started with that.
-        boolean isBelow = all.stream()
-                .anyMatch(other -> isInOwnFolder(pathOf(other.text))
-                        && other.isBeside(read)
-                        && !other.folder().equals(read.folder()));
-        if (isBelow) {
+        if (read.folders().skip(1).anyMatch(folder -> !read.folder().isEmpty() && in(folder, read).isAgents)) {
             remarks.skip(read.text.file(), "agents read no sub-folder");
             return false;
         }

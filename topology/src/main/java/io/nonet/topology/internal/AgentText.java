@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A text that may configure an agent, with its templates filled in and a {@link Hole} for each missing value.
@@ -30,7 +31,7 @@ public record AgentText(String file, String path, String kind, Use use, List<Lin
         /** A playbook installs it on one host of an inventory. */
         ON_HOST;
 
-        boolean isByPlaybook() {
+        public boolean isByPlaybook() {
             return this == INSTALLED || this == ON_HOST;
         }
     }
@@ -61,6 +62,14 @@ public record AgentText(String file, String path, String kind, Use use, List<Lin
             return new Line(other, number, conditions);
         }
 
+        /** The line is there only under these conditions, too. */
+        public Line under(Set<String> more) {
+            return new Line(
+                    text,
+                    number,
+                    Stream.concat(conditions.stream(), more.stream()).collect(Collectors.toSet()));
+        }
+
         /** Without the text, which may have a secret. */
         @Override
         public String toString() {
@@ -76,6 +85,10 @@ public record AgentText(String file, String path, String kind, Use use, List<Lin
     /** Whether a text has keys that hardly any other program has. It need not be valid. */
     public static boolean hasAgentsKeys(String text) {
         return OF_AN_AGENT.matcher(text).find();
+    }
+
+    public AgentText with(List<Line> other) {
+        return new AgentText(file, path, kind, use, other, unset);
     }
 
     public String text() {

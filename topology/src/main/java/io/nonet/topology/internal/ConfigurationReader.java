@@ -28,6 +28,7 @@ public final class ConfigurationReader {
 
     private final String file;
     private final HclLexer lexer;
+    private final boolean isHcl;
     private final List<AgentSetting> found = new ArrayList<>();
     /** The objects and lists around the current position, innermost first. */
     private final Deque<Level> open = new ArrayDeque<>();
@@ -83,6 +84,7 @@ public final class ConfigurationReader {
 
     private ConfigurationReader(String file, String text) {
         this.file = file;
+        this.isHcl = dialectOf(text) == Dialect.HCL1;
         this.lexer = new HclLexer(text, 0, dialectOf(text));
         open.push(new Level(List.of(), false, 1, List.of(), 0, -1));
         for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
@@ -222,6 +224,11 @@ public final class ConfigurationReader {
     }
 
     private void close(boolean list) {
+        if (!list && inList() && isHcl && open.size() > 2) {
+            // Within a block, HCL 1 lets a brace end a list, and drops that list.
+            found.subList(open.pop().before(), found.size()).clear();
+            return;
+        }
         if (open.size() == 1 || inList() != list || valueIsNext || !keys.isEmpty()) {
             throw wrong("a key and its value", "a closing bracket");
         }

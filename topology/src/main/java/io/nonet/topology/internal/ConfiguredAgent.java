@@ -169,7 +169,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
             List<ConfiguredAgent> near = agents.stream()
                     .filter(one -> one.origin.startsWith(within))
                     .filter(one ->
-                            (one.isServer || !fragment.isNamedServer()) && (one.isClient || !fragment.isNamedClient()))
+                            (one.isServer || !fragment.isForServers()) && (one.isClient || !fragment.isForClients()))
                     .toList();
             if (!near.isEmpty() || folder.isEmpty()) {
                 return near;

@@ -69,12 +69,8 @@ public record DerivedCluster(
                 .filter(name -> !name.isEmpty() && !name.equalsIgnoreCase(datacenter))
                 .forEach(name -> remarks.assume("Nomad's servers in the datacenter " + datacenter + " in place of "
                         + name + ", which no job notices"));
-        List<String> unset = files.stream()
-                .flatMap(file -> file.text().unset().stream())
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .sorted()
-                .toList();
+        SourceFiles sources = remarks.sources.with(files);
+        List<String> unset = sources.unset().stream().sorted().toList();
         if (!unset.isEmpty()) {
             remarks.assume("the templates' own defaults for " + LikeSummary.some(unset) + ", which no file sets");
         }
@@ -112,7 +108,7 @@ public record DerivedCluster(
                 acl,
                 hasConnect(consuls.stream().map(ConfiguredAgent::settings).toList()),
                 isOn(nomads, "vault.enabled"),
-                new AgentProfiles(folder, profiles, List.copyOf(remarks.notes), withheld(nodes, filter)));
+                new AgentProfiles(folder, profiles, List.copyOf(remarks.notes), withheld(nodes, filter, sources)));
     }
 
     /** The larger one of both systems. */
@@ -207,7 +203,8 @@ public record DerivedCluster(
         return nodes;
     }
 
-    private static Withheld withheld(Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter) {
+    private static Withheld withheld(
+            Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter, SourceFiles sources) {
         Map<String, Map<String, String>> values = new LinkedHashMap<>();
         nodes.forEach(
                 (node, machine) -> machine.nomad().ifPresent(nomad -> values.put(node.name(), filter.withheld(nomad))));
@@ -218,7 +215,7 @@ public record DerivedCluster(
             texts.put(name, user.files().stream().map(AgentFile::text).toList());
             stated.put(name, user.settings().all());
         }));
-        return new Withheld(values, texts, stated);
+        return new Withheld(values, texts, stated, sources);
     }
 
     /** @param policy Consul's default one if the files have ACLs. Else {@code --acl} brings its own */

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  */
 public final class Hole {
     private static final String MARK = "\u01C2";
-    private static final Pattern ONE = Pattern.compile(MARK + "\u01C3?([\\w.-]*+)" + MARK);
+    private static final Pattern ONE = Pattern.compile(MARK + "[\u01C3\u01C1]?([\\w.-]*+)" + MARK);
 
     private Hole() {}
 
@@ -27,6 +27,16 @@ public final class Hole {
     /** For a variable that is set nowhere, so that a template's default holds. */
     public static String undefined(String name) {
         return MARK + "\u01C3" + of(name).substring(1);
+    }
+
+    /** For a value that may also turn out to be undefined, such as a fact. */
+    public static String doubtful(String name) {
+        return MARK + "\u01C1" + of(name).substring(1);
+    }
+
+    /** Whether a text has a hole that is undefined or {@link #doubtful}. */
+    public static boolean mayBeUndefined(String text) {
+        return text.contains(MARK + "\u01C3") || text.contains(MARK + "\u01C1");
     }
 
     public static boolean isIn(String text) {

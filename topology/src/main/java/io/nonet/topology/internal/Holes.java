@@ -107,11 +107,8 @@ record Holes(Agent agent, AgentText text, Remarks remarks) {
     }
 
     private void ask(AgentSetting setting, Set<String> missing) {
-        if (missing.contains("")) {
-            remarks.refuse(Remarks.Obstacle.TEMPLATE, setting.place());
-        } else {
-            missing.forEach(name ->
-                    remarks.ask(name, setting.place(), keyOf(setting).equals("*") ? "whole settings" : keyOf(setting)));
-        }
+        (missing.contains("") ? Set.of("") : missing)
+                .forEach(name -> remarks.ask(
+                        name, setting.place(), keyOf(setting).equals("*") ? "whole settings" : keyOf(setting)));
     }
 }

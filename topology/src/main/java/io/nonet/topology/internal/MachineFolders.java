@@ -2,30 +2,24 @@ package io.nonet.topology.internal;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.internal.AgentText.Use;
-import io.nonet.topology.internal.SettingTable.Treatment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Gives files the paths that they would have in a copy of each machine's {@code consul.d} and {@code nomad.d}, as far as that is known. */
 final class MachineFolders {
-    private static final int MOST_SERVERS_ALIKE = 5;
-    private static final int MOST_CLIENTS_ALIKE = 3;
-
     private MachineFolders() {}
 
     /** In the order of their new paths. */
     static List<AgentFile> arrange(List<AgentFile> files, Remarks remarks) {
-        List<AgentFile> found = new ArrayList<>(
-                files.stream().filter(file -> file.use() == Use.FOUND).toList());
+        List<AgentFile> found = new ArrayList<>(ofFewMachines(
+                files.stream().filter(file -> file.use() == Use.FOUND).toList(), remarks));
         groups(
                         files.stream().filter(file -> file.use() == Use.WRITTEN).toList(),
                         file -> List.of(
@@ -63,25 +57,58 @@ final class MachineFolders {
     }
 
     private static List<AgentFile> ofHosts(List<AgentFile> files, Remarks remarks) {
+        boolean someRunNomad = runsNomad(files);
+        // A group that only prepares machines, or an agent that gets its role from flags.
+        List<List<AgentFile>> hosts = groups(files, file -> file.text().kind()).stream()
+                .map(host -> host.stream()
+                        .filter(file -> file.agent() == Agent.CONSUL || runsNomad(host) || !someRunNomad)
+                        .toList())
+                .filter(host -> !host.isEmpty())
+                .toList();
+        return AlikeMachines.few(hosts, remarks).stream()
+                .flatMap(List::stream)
+                .map(file -> file.at(file.text().kind() + "/" + file.agent().label() + ".d/" + file.name()))
+                .toList();
+    }
+
+    private static boolean runsNomad(List<AgentFile> files) {
+        return files.stream().anyMatch(file -> file.agent() == Agent.NOMAD && file.hasRole());
+    }
+
+    /** A machine is a folder with one role for each agent, or else one file with a role. Files outside of machines stay. */
+    private static List<AgentFile> ofFewMachines(List<AgentFile> files, Remarks remarks) {
+        Set<String> parents = files.stream()
+                .map(file -> machineFolder(file).replaceFirst("[^/]*/$", ""))
+                .collect(Collectors.toSet());
+        List<List<AgentFile>> machines = new ArrayList<>();
         List<AgentFile> kept = new ArrayList<>();
-        Map<List<String>, Integer> counts = new HashMap<>();
-        for (List<AgentFile> host : groups(files, file -> file.text().kind())) {
-            // A group that only prepares machines, or an agent that gets its role from flags.
-            boolean runsNomad = host.stream().anyMatch(file -> file.agent() == Agent.NOMAD && file.hasRole());
-            boolean othersDo = files.stream().anyMatch(file -> file.agent() == Agent.NOMAD && file.hasRole());
-            List<AgentFile> own = host.stream()
-                    .filter(file -> file.agent() == Agent.CONSUL || runsNomad || !othersDo)
-                    .toList();
-            int most = own.stream().anyMatch(AgentFile::makesServer) ? MOST_SERVERS_ALIKE : MOST_CLIENTS_ALIKE;
-            int count = counts.merge(behaviour(own, false), 1, Integer::sum);
-            if (count <= (host.get(0).use() == Use.ON_HOST ? most : 1)) {
-                own.forEach(file ->
-                        kept.add(file.at(file.text().kind() + "/" + file.agent().label() + ".d/" + file.name())));
-            } else if (host.get(0).use() == Use.ON_HOST && runsNomad) {
-                remarks.assume("at most " + most + " hosts of the inventory that are alike");
+        for (List<AgentFile> folder :
+                groups(files, file -> List.of(machineFolder(file), file.text().kind()))) {
+            List<AgentFile> withRole =
+                    folder.stream().filter(AgentFile::hasRole).toList();
+            boolean isOne = folder.get(0).folder().endsWith(".d/")
+                    || groups(withRole, AgentFile::agent).size() == withRole.size();
+            if (isOne && !withRole.isEmpty() && !parents.contains(machineFolder(folder.get(0)))) {
+                machines.add(folder);
+            } else {
+                folder.forEach(file -> {
+                    if (!isOne && file.hasRole()) {
+                        machines.add(List.of(file));
+                    } else {
+                        kept.add(file);
+                    }
+                });
             }
         }
+        if (machines.size() <= AlikeMachines.FEW) {
+            return files;
+        }
+        AlikeMachines.few(machines, remarks).forEach(kept::addAll);
         return kept;
+    }
+
+    private static String machineFolder(AgentFile file) {
+        return file.folder().endsWith(".d/") ? unit(file) : file.folder();
     }
 
     /** The files of a machine belong together; any other is by itself. */
@@ -93,7 +120,7 @@ final class MachineFolders {
     private static List<AgentFile> variants(List<AgentFile> unit) {
         Set<List<String>> seen = new HashSet<>();
         List<List<AgentFile>> distinct = groups(unit, file -> file.text().kind()).stream()
-                .filter(kind -> seen.add(behaviour(kind, true)))
+                .filter(kind -> seen.add(AlikeMachines.behaviour(kind, true)))
                 .toList();
         if (distinct.size() == 1) {
             return distinct.get(0);
@@ -108,19 +135,6 @@ final class MachineFolders {
                     }
                     return file.at(file.folder() + kind + (file.hasRole() ? "/" : "-") + file.name());
                 })
-                .toList();
-    }
-
-    /** The settings that do not belong to the site. */
-    private static List<String> behaviour(List<AgentFile> files, boolean withNames) {
-        return files.stream()
-                .flatMap(file -> AgentSettings.innermost(file.settings().all()).stream()
-                        .filter(setting -> SettingTable.find(file.agent(), setting)
-                                .filter(row ->
-                                        row.treatment() != Treatment.REPLACED || setting.isWithin("client.host_volume"))
-                                .filter(row -> withNames || !row.detail().equals("node-names"))
-                                .isPresent())
-                        .map(setting -> file.agent() + " " + setting.key() + " = " + setting.text()))
                 .toList();
     }
 }

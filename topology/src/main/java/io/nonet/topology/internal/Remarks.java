@@ -18,7 +18,12 @@ public final class Remarks {
     /** What an error expects if all that is wrong is that an agent would refuse a file. */
     public static final String VALID_FILES = "files that the agents accept";
 
+    private static final List<String> WITHOUT_READER = List.of(
+            "The rendered files always work. Copy those of one machine of each kind, and use --like agents:",
+            "  mkdir -p agents/server && ssh HOST 'cd /etc && sudo tar -ch consul.d nomad.d' | tar -x -C agents/server");
+
     final Set<Note> notes = new LinkedHashSet<>();
+    SourceFiles sources = SourceFiles.NONE;
     private final Map<Obstacle, Set<String>> problems = new EnumMap<>(Obstacle.class);
 
     /** The keys that need each missing variable, each with its first place. */
@@ -28,10 +33,12 @@ public final class Remarks {
     public enum Obstacle {
         CLUSTERS("Each of these holds a cluster of its own. Choose one:"),
         INVENTORIES("Each of these inventories has a cluster of its own. Choose one:"),
+        PLAYBOOKS("These playbooks leave different files on a host. Choose one, or several in their order:"),
         VALUES(
                 "These variables have no value, and Nonet guesses no timer, permission or role. Give each with --like-var NAME=VALUE, or in like-vars of nonet.yaml."
                         + "\nIf one differs between machines, name each kind: --like-var server:NAME=VALUE --like-var client:NAME=VALUE."),
-        TEMPLATE("Nonet cannot compute these places of templates. Render them, or copy the files from a machine."),
+        UNFOLLOWED("These may write or edit an agent's file, and Nonet cannot follow them."),
+        TEMPLATE("Nonet cannot compute these places of templates."),
         INVALID("An agent would refuse these places. Correct them."),
         CLIENT("Nonet cannot give its clients these settings. Use a copy of the files without them."),
         ROLES(
@@ -54,8 +61,17 @@ public final class Remarks {
     }
 
     /** Notes a variable that the user has to give. */
-    void ask(String name, String place, String key) {
+    public void ask(String name, String place, String key) {
+        if (name.isEmpty()) {
+            refuse(Obstacle.TEMPLATE, place);
+            return;
+        }
         questions.computeIfAbsent(name, any -> new LinkedHashMap<>()).putIfAbsent(key, place);
+    }
+
+    /** @param included those of the files that are part of a template */
+    public void keep(Map<String, String> files, Set<String> included) {
+        sources = new SourceFiles(Map.copyOf(files), Set.copyOf(included), Set.of());
     }
 
     public void assume(String what) {
@@ -78,7 +94,7 @@ public final class Remarks {
                                 .map(key -> key.getKey() + " (" + key.getValue() + ")")
                                 .toList()))));
         // What is wrong in a cluster that the user does not choose is of no interest.
-        if (problems.containsKey(Obstacle.CLUSTERS) || problems.containsKey(Obstacle.INVENTORIES)) {
+        if (problems.containsKey(Obstacle.CLUSTERS)) {
             problems.keySet().retainAll(Set.of(Obstacle.CLUSTERS, Obstacle.INVENTORIES));
         }
         List<String> lines = new ArrayList<>();
@@ -86,12 +102,12 @@ public final class Remarks {
             lines.addAll(obstacle.remedy.lines().toList());
             places.forEach(place -> lines.add("  " + place));
         });
+        boolean isOnlyInvalid = problems.keySet().equals(Set.of(Obstacle.INVALID));
         if (!lines.isEmpty()) {
+            lines.addAll(isOnlyInvalid ? List.of() : WITHOUT_READER);
             throw new TopologyException(
                             folder,
-                            problems.keySet().equals(Set.of(Obstacle.INVALID))
-                                    ? VALID_FILES
-                                    : "the agents' files of one cluster",
+                            isOnlyInvalid ? VALID_FILES : "the agents' files of one cluster",
                             problems.values().iterator().next().iterator().next())
                     .saying("Nonet cannot make a cluster of these files.", lines);
         }

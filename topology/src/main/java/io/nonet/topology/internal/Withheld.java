@@ -22,11 +22,12 @@ import java.util.function.UnaryOperator;
 public record Withheld(
         Map<String, Map<String, String>> values,
         Map<String, List<AgentText>> texts,
-        Map<String, List<AgentSetting>> stated) {
+        Map<String, List<AgentSetting>> stated,
+        SourceFiles sources) {
     /** Begins the value that a node has in place of masked metadata. */
     public static final String MASK = "replaced-by-nonet";
 
-    static final Withheld NOTHING = new Withheld(Map.of(), Map.of(), Map.of());
+    static final Withheld NOTHING = new Withheld(Map.of(), Map.of(), Map.of(), SourceFiles.NONE);
 
     private static final String META = "client.meta.";
 

@@ -2,10 +2,12 @@ package io.nonet.pipeline.internal.terraform;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.jobs.internal.render.Gaps;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.topology.internal.HclText;
+import io.nonet.topology.internal.template.TemplateUse;
+import io.nonet.topology.internal.template.TerraformModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +58,7 @@ public final class ModuleExcerpt {
 
     /** Where its paths start: first the folder of its module, then that in which Terraform runs. */
     public List<Path> folders() {
-        return List.of(module.folder(), root);
+        return List.of(TerraformCode.pathOf(module.folder()), root);
     }
 
     /** Whether a variable of the template may need a placeholder. */
@@ -89,7 +91,7 @@ public final class ModuleExcerpt {
                                 .replaceAll(
                                         "\\b((?:template)?file\\w{0,20}\\(\\s*+\")(?![$/~])",
                                         "$1\\${local.nonet_root}/")
-                        + "locals {\nnonet_folder = " + literal(module.folder()) + "\nnonet_root = " + literal(root)
+                        + "locals {\nnonet_folder = " + literal(folders().get(0)) + "\nnonet_root = " + literal(root)
                         + "\nnonet_guesses = "
                         + escaped(Gaps.of(TemplateLanguage.TERRAFORM, Sources.text(template))) + "\n}\n"
                         + "variable \"placeholders\" {\ntype = any\ndefault = {}\n}\n");
@@ -176,9 +178,7 @@ public final class ModuleExcerpt {
     }
 
     private Optional<String> variable(String name) {
-        Map<String, String> block = module.entriesOf("variable " + name);
-        // Up to Terraform 0.11, types were in quotes.
-        String type = block.getOrDefault("type", "any").replaceFirst("^\".*", "any");
+        String type = module.typeOf(name);
         return module.valueOf(name)
                 .map(value -> "variable \"" + name + "\" {\ntype = " + type + "\ndefault = " + value + "\n}\n");
     }

@@ -1,12 +1,13 @@
 package io.nonet.pipeline.internal.terraform;
 
-import static java.util.Objects.requireNonNull;
-
-import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.topology.internal.HclText;
+import io.nonet.topology.internal.template.TemplateUse;
+import io.nonet.topology.internal.template.TerraformModule;
+import io.nonet.topology.internal.template.TerraformModules;
+import io.nonet.topology.internal.template.TerraformModules.Caller;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,32 +15,27 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Tells with which values the Terraform modules of a repository deploy a job file. */
 public final class TerraformCode {
     private static final Pattern PLAIN_FILE = Pattern.compile("file\\(\\s*+(\"[^\"]*+\")\\s*+\\)");
 
     private final Sources sources;
-    private final List<TemplateUse> uses;
-    private final Map<Path, TerraformModule> modules = new TreeMap<>();
-    /** By the folder of the module that they call. */
-    private final Map<Path, List<Caller>> callers = new HashMap<>();
-
-    private record Caller(TerraformModule module, String block) {}
+    private final TerraformModules modules;
 
     public TerraformCode(Sources sources) {
         this.sources = sources;
-        sources.in(sources.root, ".*\\.tf")
-                .forEach(file -> modules.computeIfAbsent(
-                        file.resolveSibling(""), folder -> TerraformModule.read(sources, folder)));
-        for (TerraformModule module : modules.values()) {
-            for (String block : module.blocksOf("module").toList()) {
-                module.sourceOf(block).ifPresent(source -> callers.computeIfAbsent(source, any -> new ArrayList<>())
-                        .add(new Caller(module, block)));
-            }
-        }
-        this.uses = TemplateUse.in(sources, this::rootsOf);
+        this.modules = new TerraformModules(sources.in(sources.root, TerraformModules.FILES).stream()
+                .collect(Collectors.toMap(TerraformCode::keyOf, Sources::text)));
+    }
+
+    private static String keyOf(Path file) {
+        return file.toString().substring(1);
+    }
+
+    static Path pathOf(String key) {
+        return Path.of("/" + key);
     }
 
     /**
@@ -63,20 +59,22 @@ public final class TerraformCode {
     /** Those of each use, by its own module and by each that calls this directly, in each environment. */
     public List<Call> calls(Path template) {
         List<Call> calls = new ArrayList<>();
-        for (TemplateUse use : TemplateUse.allOf(template, uses)) {
-            TerraformModule own = requireNonNull(modules.get(use.module()));
+        String key = keyOf(template);
+        for (TemplateUse use : modules.usesOf(key)) {
+            TerraformModule own = modules.in(use.module());
             String name = calls.isEmpty() ? "" : nameOf(own, use.block());
             List<Call> ofCallers = new ArrayList<>();
-            for (Caller caller : callers.getOrDefault(own.folder(), List.of())) {
-                use.rootFor(template, rootsOf(caller.module.folder()))
+            for (Caller caller : modules.callersOf(own)) {
+                use.rootFor(key, modules.rootsOf(caller.module().folder()))
                         .ifPresent(root -> ofCallers.addAll(inEachEnvironment(
-                                caller.module,
-                                joined(name, nameOf(caller.module, caller.block)),
-                                own.calledBy(caller.module, caller.block).wrongArgument(),
-                                outer -> new ModuleExcerpt(own.calledBy(outer, caller.block), root, use, template))));
+                                caller.module(),
+                                joined(name, nameOf(caller.module(), caller.block())),
+                                own.calledBy(caller.module(), caller.block()).wrongArgument(),
+                                outer -> new ModuleExcerpt(
+                                        own.calledBy(outer, caller.block()), pathOf(root), use, template))));
             }
             if (calls.isEmpty() || ofCallers.isEmpty()) {
-                Path root = use.rootFor(template, use.roots()).orElseThrow();
+                Path root = pathOf(use.rootFor(key, use.roots()).orElseThrow());
                 calls.addAll(inEachEnvironment(
                         own, name, Optional.empty(), module -> new ModuleExcerpt(module, root, use, template)));
             }
@@ -90,45 +88,39 @@ public final class TerraformCode {
                 .toList();
     }
 
-    /** The folders in which Terraform runs for a module: those of its outermost callers, or else its own. */
-    private List<Path> rootsOf(Path module) {
-        List<Path> found = new ArrayList<>(List.of(module));
-        for (int i = 0; i < found.size(); i++) {
-            for (Caller caller : callers.getOrDefault(found.get(i), List.of())) {
-                if (!found.contains(caller.module.folder())) {
-                    found.add(caller.module.folder());
-                }
-            }
-        }
-        found.removeIf(callers::containsKey);
-        return found.isEmpty() ? List.of(module) : found;
-    }
-
     private List<Call> inEachEnvironment(
             TerraformModule root,
             String name,
             Optional<String> mistake,
             Function<TerraformModule, ModuleExcerpt> excerpt) {
-        List<Path> files = filesOf(root);
+        TerraformModule usual = withUsualValues(root);
+        List<Path> files = filesOf(usual);
         List<Call> calls =
-                new ArrayList<>(List.of(new Call(name, files, Optional.empty(), mistake, excerpt.apply(root))));
-        for (Path tfvars : sources.in(root.folder(), ".*\\.tfvars")) {
-            Optional<Path> owner =
-                    sources.above(tfvars).stream().filter(modules::containsKey).findFirst();
-            if (!files.contains(tfvars) && owner.equals(Optional.of(root.folder()))) {
-                calls.add(new Call(
-                        joined(name, sources.name(tfvars)),
-                        files,
-                        Optional.of(tfvars),
-                        mistake,
-                        excerpt.apply(root.withValuesOf(sources, tfvars))));
-            }
+                new ArrayList<>(List.of(new Call(name, files, Optional.empty(), mistake, excerpt.apply(usual))));
+        for (String tfvars : modules.environmentsOf(usual)) {
+            calls.add(new Call(
+                    joined(name, sources.name(pathOf(tfvars))),
+                    files,
+                    Optional.of(pathOf(tfvars)),
+                    mistake,
+                    excerpt.apply(modules.withValuesOf(root, tfvars))));
         }
         return calls;
     }
 
+    /** If Terraform loads no file of values by itself, those of the first other file in the module's folder count. */
+    private TerraformModule withUsualValues(TerraformModule module) {
+        return modules.environmentsOf(module).stream()
+                .filter(any -> module.files().stream().allMatch(file -> file.endsWith(".tf")))
+                .filter(file -> file.lastIndexOf('/') < module.folder().length())
+                .findFirst()
+                .map(file -> modules.withValuesOf(module, file))
+                .orElse(module);
+    }
+
     public List<Resource> resources(Path jobFile) {
-        return modules.values().stream()
+        return modules.all().stream()
+                .map(this::withUsualValues)
                 .flatMap(module -> module.blocksOf("resource nomad_job")
                         .flatMap(block -> resource(module, block, jobFile).stream()))
                 .toList();
@@ -138,8 +130,10 @@ public final class TerraformCode {
         Map<String, String> resource = module.entriesOf(block);
         Matcher file = PLAIN_FILE.matcher(resource.getOrDefault("jobspec", ""));
         String vars = HclText.entries(resource.getOrDefault("hcl2", "")).getOrDefault("vars", "");
-        Path folder = module.folder();
-        if (!file.matches() || !new TemplateUse(folder, rootsOf(folder), block, file.group(1), vars).names(jobFile)) {
+        String folder = module.folder();
+        if (!file.matches()
+                || !new TemplateUse(folder, modules.rootsOf(folder), block, file.group(1), vars)
+                        .names(keyOf(jobFile))) {
             return Optional.empty();
         }
         return HclText.object(vars).map(entries -> {
@@ -154,16 +148,14 @@ public final class TerraformCode {
         });
     }
 
-    private List<Path> filesOf(TerraformModule module) {
-        return Stream.concat(
-                        sources.in(module.folder(), "[^/]*\\.tf").stream(),
-                        TerraformModule.usualValues(sources, module.folder()).stream())
-                .toList();
+    private static List<Path> filesOf(TerraformModule module) {
+        return module.files().stream().map(TerraformCode::pathOf).toList();
     }
 
     private String nameOf(TerraformModule module, String block) {
+        Path folder = pathOf(module.folder());
         return block.replaceFirst("^resource ", "")
-                + (module.folder().equals(sources.root) ? "" : " of " + sources.name(module.folder()));
+                + (folder.equals(sources.root) ? "" : " of " + sources.name(folder));
     }
 
     private static String joined(String first, String second) {

@@ -2,9 +2,9 @@ package io.nonet.pipeline.internal.terraform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.terraform.TerraformCode.Call;
+import io.nonet.topology.internal.HclText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

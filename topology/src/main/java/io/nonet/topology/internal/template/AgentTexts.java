@@ -8,6 +8,7 @@ import io.nonet.topology.internal.Hole;
 import io.nonet.topology.internal.Remarks;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public final class AgentTexts {
             "(?is).*(\\.(sh|bash|ya?ml|tf|bu|pkr\\.hcl)|vagrantfile|(user|cloud).?(data|init|config)[^/]*)");
     private static final Pattern OF_VALUES = Pattern.compile(
             "(?is).*\\.(tfvars|ini|cfg|env)|(.*/)?((group|host)_vars/|inventor[^/]*/).*|(.*/)?([^/]*(hosts|inventory)[^/]*|prod(uction)?|staging)");
+    /** Templates may include these, and a change of them matters. */
+    private static final Pattern OF_OTHERS = Pattern.compile("(?is)(.*/)?templates/.*|.*(consul|nomad)[^/]*\\.service");
+
     private static final Pattern OF_SAMPLES =
             Pattern.compile("(?is)(.*/)?(examples?|samples?|tests?|molecule|docs?|archived?|old|deprecated)/.*");
 
@@ -33,6 +37,8 @@ public final class AgentTexts {
     private final Remarks remarks;
     private final TerraformCalls terraform;
     private final ShellWords words = new ShellWords();
+    private final Map<String, JsonNode> valuesNear = new HashMap<>();
+    private final List<Edit> edits = new ArrayList<>();
 
     private AgentTexts(Folder folder, GivenValues given, Remarks remarks) {
         this.folder = folder;
@@ -43,7 +49,7 @@ public final class AgentTexts {
 
     /** Whether a file of this name may have settings of agents, or values for them. */
     public static boolean isWorthReading(String path) {
-        return Stream.of(OF_SETTINGS, OF_SCRIPTS, OF_VALUES)
+        return Stream.of(OF_SETTINGS, OF_SCRIPTS, OF_VALUES, OF_OTHERS)
                         .anyMatch(pattern -> pattern.matcher(path).matches())
                 && !path.matches("(?is).*\\.(pem|key|crt|p12)");
     }
@@ -69,16 +75,23 @@ public final class AgentTexts {
                 }
             });
         }
-        return new AgentTexts(new Folder(real), new GivenValues(values), remarks).all();
+        Folder folder = new Folder(real);
+        List<AgentText> texts = new AgentTexts(folder, new GivenValues(values), remarks).all();
+        remarks.keep(real, folder.included);
+        return texts;
     }
 
     private List<AgentText> all() {
         List<AgentText> installed = new Playbooks(folder, given, remarks).installed();
         Set<String> sources = installed.stream().map(AgentText::file).collect(Collectors.toSet());
+        Set<String> beside = sources.stream().map(Folder::of).collect(Collectors.toSet());
         List<String> others = new ArrayList<>();
         for (String path : folder.paths()) {
             boolean isOfAnsible = path.matches("(?s)(.*/)?roles/.*|.*\\.j2")
-                    || sources.stream().anyMatch(source -> Folder.of(source).equals(Folder.of(path)));
+                    || beside.contains(Folder.of(path))
+                    || (!installed.isEmpty()
+                            && path.matches("(?s).*\\.ya?ml")
+                            && folder.yaml(path).isArray());
             if (installed.isEmpty() || !isOfAnsible) {
                 others.add(path);
             } else if (!sources.contains(path) && AgentText.hasAgentsKeys(folder.text(path))) {
@@ -92,10 +105,10 @@ public final class AgentTexts {
                 .filter(path -> !isScript(path) && OF_SETTINGS.matcher(path).matches())
                 .forEach(path -> texts.addAll(whole(path)));
         for (AgentText text : installed) {
-            Scope scope = new Scope(given.of(List.of()), (name, any) -> Optional.empty());
-            texts.add(new AgentText(
-                    text.file(), text.path(), text.kind(), text.use(), words.fill(text.lines(), scope), text.unset()));
+            texts.add(text.with(
+                    words.fill(text.lines(), new Scope(given.of(List.of()), (name, any) -> Optional.empty()))));
         }
+        Edit.refuseThoseOfAgents(edits, texts, remarks);
         return texts;
     }
 
@@ -126,7 +139,7 @@ public final class AgentTexts {
     private List<AgentText> written(String file) {
         List<AgentText> texts = new ArrayList<>();
         for (Filling one : fillings(file)) {
-            for (Script.Written written : Script.files(one.lines, one.scope, words)) {
+            for (Script.Written written : Script.files(file, one.lines, one.scope, words, edits)) {
                 String script = Folder.of(file)
                         + Folder.name(file).replaceFirst("(?<=.)\\..*", "")
                         + (written.machine() == 0 ? "" : "-" + (char) ('a' + written.machine() % 26));
@@ -155,6 +168,8 @@ public final class AgentTexts {
                         .toList();
         boolean isTerraform =
                 !calls.isEmpty() || file.endsWith(".tftpl") || text.matches("(?s).*%\\{[\\s~]*+(if|for)\\s.*");
+        boolean isAnsible = file.matches("(?s).*\\.j2|(.*/)?roles/.*");
+        Language language = isTerraform ? Language.TERRAFORM : isAnsible ? Language.ANSIBLE : Language.JINJA;
         List<Scope.Source> sources = calls.isEmpty() ? List.of(nearby(file)) : calls;
         List<Filling> fillings = new ArrayList<>();
         for (String kind : given.kinds().isEmpty() ? List.of("") : given.kinds()) {
@@ -163,29 +178,51 @@ public final class AgentTexts {
                 List<Line> lines = Line.of(text);
                 if (file.endsWith(".tf")) {
                     // Few have a heredoc with settings, and their values cost time.
-                    lines = AgentText.hasAgentsKeys(text) || text.contains("sed ") ? lines : List.of();
+                    lines = AgentText.hasAgentsKeys(text) || text.matches("(?s).*\\.(hcl|json).*") ? lines : List.of();
                 }
-                lines = Template.fill(lines, isTerraform ? Language.TERRAFORM : Language.JINJA, scope);
+                lines = Template.fill(lines, language, scope);
                 fillings.add(new Filling(sources.size() == 1 ? kind : kind + (char) ('a' + call % 26), lines, scope));
             }
         }
         return fillings;
     }
 
-    /** The values near a template that nothing is known to render. Later ones win. */
+    /** The values near a template that nothing is known to render. They are read when it needs one. */
     private Scope.Source nearby(String file) {
+        return new Scope.Source() {
+            @Override
+            public Optional<JsonNode> find(String name, Scope scope) {
+                return Optional.ofNullable(valuesNear
+                                .computeIfAbsent(Folder.of(file), AgentTexts.this::valuesIn)
+                                .get(name))
+                        .map(value -> HostVariables.filled(value, scope))
+                        .or(() -> Optional.of(Values.text(Hole.doubtful(name)))
+                                .filter(any -> name.matches(
+                                        "ansible_\\w++|inventory_hostname\\w*+|group_names|groups|hostvars")));
+            }
+
+            @Override
+            public Optional<String> template(String name) {
+                return folder.find(name, Folder.above(file).stream()).map(folder::include);
+            }
+        };
+    }
+
+    /** Later ones win. */
+    private JsonNode valuesIn(String own) {
         List<JsonNode> layers = new ArrayList<>();
-        String role = Folder.above(file).stream()
-                .filter(above ->
-                        !folder.below(above, "(defaults|vars|tasks)/main[./].*").isEmpty())
+        String role = Folder.above(own).stream()
+                .filter(above -> Stream.of("defaults", "vars", "tasks")
+                        .anyMatch(part ->
+                                !folder.below(above + part + "/main", "[./].*").isEmpty()))
                 .findFirst()
-                .orElse(Folder.of(file));
+                .orElse(own);
         layers.addAll(HostVariables.read(folder, role + "defaults/", "main"));
-        Map<String, List<JsonNode>> ofGroups = new HashMap<>();
-        for (String above : Folder.above(file)) {
+        Map<String, Set<JsonNode>> ofGroups = new HashMap<>();
+        for (String above : Folder.above(own)) {
             folder.below(above, "([^/]*/){0,2}(group|host)_vars/.*")
                     .forEach(other -> folder.yaml(other).properties().forEach(entry -> ofGroups.computeIfAbsent(
-                                    entry.getKey(), any -> new ArrayList<>())
+                                    entry.getKey(), any -> new HashSet<>())
                             .add(entry.getValue())));
             folder.below(above, "(values|vars|variables)\\.(ya?ml|json)")
                     .forEach(other -> layers.add(folder.yaml(other)));
@@ -194,24 +231,9 @@ public final class AgentTexts {
                             layers.add(Inventory.assignments(folder.text(other).replaceAll("(?m)^\\s*+#.*", ""))));
         }
         // Where groups differ, nothing tells which of them gets this file.
-        ofGroups.forEach((name, values) ->
-                layers.add(Values.map().set(name, Set.copyOf(values).size() == 1 ? values.get(0) : Values.unknown())));
+        ofGroups.forEach((name, values) -> layers.add(
+                Values.map().set(name, values.size() == 1 ? values.iterator().next() : Values.unknown())));
         layers.addAll(HostVariables.read(folder, role + "vars/", "main"));
-        JsonNode values = HostVariables.merged(layers);
-        return new Scope.Source() {
-            @Override
-            public Optional<JsonNode> find(String name, Scope scope) {
-                return Optional.ofNullable(values.get(name))
-                        .map(value -> HostVariables.filled(value, scope))
-                        .or(() -> Optional.of(Values.text(Hole.of(name)))
-                                .filter(any -> name.matches(
-                                        "ansible_\\w++|inventory_hostname\\w*+|group_names|groups|hostvars")));
-            }
-
-            @Override
-            public Optional<String> template(String name) {
-                return folder.find(name, Folder.above(file).stream()).map(folder::text);
-            }
-        };
+        return HostVariables.merged(layers);
     }
 }

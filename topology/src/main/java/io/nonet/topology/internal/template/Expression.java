@@ -14,9 +14,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.HclLexer;
 import io.nonet.topology.internal.Hole;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,8 +28,17 @@ final class Expression {
     private static final Pattern OF_JINJA = Pattern.compile("\\s*+([A-Za-z_]\\w*+" + SIGNS);
     private static final Pattern OF_TERRAFORM = Pattern.compile("(?:\\s++|#[^\\n]*+)*+([A-Za-z_][\\w-]*+" + SIGNS);
 
+    /** What follows the name of an argument. */
+    private static final Pattern NAMED = Pattern.compile("\\s*+=(?!=)");
+
+    /** After a dot, Jinja finds these before the keys of a map. */
+    private static final Set<String> METHODS =
+            Set.of("items", "keys", "values", "get", "update", "copy", "pop", "clear");
+
     private final String code;
     private final Language language;
+    private final boolean isJinja;
+    private final boolean isCondition;
     private final Scope scope;
     private final Matcher tokens;
     private String token = "";
@@ -38,21 +48,32 @@ final class Expression {
         private static final long serialVersionUID = 1;
     }
 
-    private Expression(String code, Language language, Scope scope) {
+    private Expression(String code, Language language, Scope scope, boolean isCondition) {
         this.code = code;
         this.language = language;
+        this.isJinja = language != Language.TERRAFORM;
+        this.isCondition = isCondition;
         this.scope = scope;
-        this.tokens = (language == Language.JINJA ? OF_JINJA : OF_TERRAFORM).matcher(code);
+        this.tokens = (isJinja ? OF_JINJA : OF_TERRAFORM).matcher(code);
         next();
     }
 
     static JsonNode compute(String code, Language language, Scope scope) {
+        return new Expression(code, language, scope, false).whole();
+    }
+
+    /** The same for one of which only its truth counts, which {@link Values#holds} tells. */
+    static JsonNode condition(String code, Language language, Scope scope) {
+        JsonNode value = new Expression(code, language, scope, true).whole();
+        return language == Language.TERRAFORM ? TerraformValues.condition(value) : value;
+    }
+
+    private JsonNode whole() {
         try {
-            Expression reader = new Expression(code, language, scope);
-            JsonNode value = reader.choice();
-            return reader.token.isEmpty() ? value : unknown();
+            JsonNode value = choice();
+            return token.isEmpty() ? value : text(Hole.doubtful(""));
         } catch (NotUnderstood e) {
-            return unknown();
+            return text(Hole.doubtful(""));
         }
     }
 
@@ -68,17 +89,22 @@ final class Expression {
     private JsonNode choice() {
         return nested(() -> {
             JsonNode first = either();
-            if (skip("if")) {
+            if (isJinja && skip("if")) {
                 JsonNode condition = either();
-                return choose(condition, first, skip("else") ? choice() : text(""));
+                return choose(condition, first, skip("else") ? choice() : isPrinted() ? text("") : unknown());
             }
-            if (skip("?")) {
+            if (!isJinja && skip("?")) {
                 JsonNode then = choice();
                 require(skip(":"));
-                return choose(first, then, choice());
+                return TerraformValues.choose(first, then, choice());
             }
             return first;
         });
+    }
+
+    /** Whether the whole expression has been read. Within another one, a missing {@code else} is no empty text. */
+    private boolean isPrinted() {
+        return token.isEmpty();
     }
 
     static JsonNode choose(JsonNode condition, JsonNode then, JsonNode otherwise) {
@@ -87,7 +113,7 @@ final class Expression {
 
     private JsonNode either() {
         JsonNode value = both();
-        while (skip("or") || skip("||")) {
+        while (skip(isJinja ? "or" : "||")) {
             value = decided(value, both(), true);
         }
         return value;
@@ -95,78 +121,106 @@ final class Expression {
 
     private JsonNode both() {
         JsonNode value = negation();
-        while (skip("and") || skip("&&")) {
+        while (skip(isJinja ? "and" : "&&")) {
             value = decided(value, negation(), false);
         }
         return value;
     }
 
     /** @param decisive the truth value of one side that makes the other one irrelevant */
-    private static JsonNode decided(JsonNode left, JsonNode right, boolean decisive) {
-        if (!isUnknown(left)) {
-            return holds(left).equals(Optional.of(decisive)) ? left : right;
-        }
-        return right.equals(truth(decisive)) ? right : unknown(left, right);
+    private JsonNode decided(JsonNode first, JsonNode second, boolean decisive) {
+        JsonNode left = isJinja ? first : TerraformValues.condition(first);
+        JsonNode right = isJinja ? second : TerraformValues.condition(second);
+        return holds(left)
+                .map(holds -> holds == decisive ? left : right)
+                // Jinja's result is one of both sides, so only that of a condition is known then.
+                .orElseGet(() ->
+                        (isCondition || !isJinja) && right.equals(truth(decisive)) ? right : unknown(left, right));
     }
 
     private JsonNode negation() {
-        return skip("not") ? Values.not(nested(this::negation)) : comparison();
+        return isJinja && skip("not") ? Values.not(nested(this::negation)) : comparison();
     }
 
     private JsonNode comparison() {
+        if (!isJinja) {
+            return operations("[=!]=", () -> operations("[<>]=?", this::sum));
+        }
         JsonNode left = sum();
         if (skip("not")) {
             require(skip("in"));
-            return Values.not(Values.contains(sum(), left));
+            return Values.not(Python.contains(sum(), left));
         }
         if (skip("in")) {
-            return Values.contains(sum(), left);
+            return Python.contains(sum(), left);
         }
-        return token.matches("[=!<>]=|[<>]") ? Operators.apply(next(), left, sum()) : left;
+        return token.matches("[=!<>]=|[<>]") ? Python.apply(next(), left, sum()) : left;
     }
 
     private JsonNode sum() {
-        JsonNode value = product();
-        while (token.matches("[-+~]")) {
-            value = limited(Operators.apply(next(), value, product()));
+        return isJinja
+                ? operations("[-+]", () -> operations("~", () -> operations("[*/%]|//", this::filtered)))
+                : operations("[-+]", () -> operations("[*/%]", this::signed));
+    }
+
+    /** Operands with these signs between them, from left to right. */
+    private JsonNode operations(String signs, Supplier<JsonNode> operand) {
+        JsonNode value = operand.get();
+        while (token.length() <= 2 && token.matches(signs)) {
+            value = limited(apply(next(), value, operand.get()));
         }
         return value;
     }
 
-    private JsonNode product() {
-        JsonNode value = filtered();
-        while (token.matches("[*/%]|//")) {
-            value = Operators.apply(next(), value, filtered());
+    private JsonNode apply(String sign, JsonNode left, JsonNode right) {
+        return isJinja ? Python.apply(sign, left, right) : TerraformValues.apply(sign, left, right);
+    }
+
+    private JsonNode signed() {
+        if (!isJinja && skip("!")) {
+            return Values.not(TerraformValues.condition(nested(this::signed)));
         }
-        return value;
+        return skip("-") ? apply("*", Values.number(-1), nested(this::signed)) : parts(primary());
     }
 
     private JsonNode filtered() {
-        if (skip("!")) {
-            return Values.not(nested(this::filtered));
-        }
-        if (skip("-")) {
-            return Operators.apply("-", Values.number(0), nested(this::filtered));
-        }
-        JsonNode value = parts(primary());
+        JsonNode value = signed();
         while (token.equals("|") || token.equals("is")) {
             boolean isTest = next().equals("is");
             boolean isNegated = isTest && skip("not");
-            String name = next();
+            StringBuilder whole = new StringBuilder(next());
             while (skip(".")) {
-                // Such as ansible.builtin.bool.
-                name = next();
+                whole.append('.').append(next());
             }
-            value = call(name, List.of(value), skip("(") ? items(")") : List.of());
+            String name = Task.shortName(whole.toString());
+            JinjaFunctions call = skip("(")
+                    ? arguments(value)
+                    : new JinjaFunctions(
+                            value,
+                            isTest && token.matches("(?i)true|false") ? List.of(primary()) : List.of(),
+                            Map.of(),
+                            scope);
+            value = limited(isTest ? call.test(name) : call.filter(name));
             value = isNegated ? Values.not(value) : value;
         }
         return value;
     }
 
-    private JsonNode call(String function, List<JsonNode> first, List<JsonNode> more) {
-        List<JsonNode> arguments = new ArrayList<>(first);
-        arguments.addAll(more);
-        return limited(Functions.call(function, arguments, language, scope));
+    /** Reads those after the opening parenthesis. */
+    private JinjaFunctions arguments(JsonNode value) {
+        List<JsonNode> plain = new ArrayList<>();
+        Map<String, JsonNode> named = new HashMap<>();
+        while (!skip(")")) {
+            if (NAMED.matcher(code).region(end, code.length()).lookingAt()) {
+                String name = next();
+                next();
+                named.put(name, choice());
+            } else {
+                plain.add(choice());
+            }
+            require(skip(",") || token.equals(")"));
+        }
+        return new JinjaFunctions(value, plain, named, scope);
     }
 
     private JsonNode limited(JsonNode value) {
@@ -180,42 +234,63 @@ final class Expression {
             if (next().equals("[")) {
                 JsonNode key = choice();
                 require(skip("]"));
-                value = isUnknown(key) ? unknown(key, value) : part(value, print(key));
+                value = Values.isExact(key) ? part(value, key) : unknown(key, value);
             } else {
                 String name = next();
-                value = skip("(") ? call(name, List.of(value), items(")")) : part(value, name);
+                value = isJinja && skip("(")
+                        ? limited(arguments(value).method(name))
+                        : part(value, name.matches("\\d{1,9}") ? Values.number(Long.parseLong(name)) : text(name));
             }
         }
         return value;
     }
 
-    private JsonNode part(JsonNode whole, String key) {
+    private JsonNode part(JsonNode whole, JsonNode key) {
         if (isUnknown(whole)) {
-            if (!Hole.isAllOf(whole.asText()) || whole.equals(unknown())) {
+            if (!Hole.isAllOf(whole.asText()) || Hole.namesIn(whole.asText()).contains("")) {
                 return unknown(whole);
             }
-            String name = Hole.namesIn(whole.asText()).iterator().next() + "." + key;
+            String name = Hole.namesIn(whole.asText()).iterator().next() + "." + print(key);
+            // The user gives it under the name of its hole.
             return scope.find(name)
-                    .orElseGet(() -> text(Values.isUndefined(whole) ? Hole.undefined(name) : Hole.of(name)));
+                    .or(() -> scope.given(Hole.namesIn(Hole.of(name)).iterator().next()))
+                    .orElseGet(() -> text(Values.isUndefined(whole) ? Hole.undefined(name) : Hole.doubtful(name)));
         }
-        JsonNode found = whole.isArray() && key.matches("-?\\d{1,9}")
-                ? whole.path(Integer.parseInt(key) + (key.startsWith("-") ? whole.size() : 0))
-                : whole.path(key);
-        return found.isMissingNode() ? text(Hole.undefined(key)) : found;
+        JsonNode found;
+        if (whole.isArray() && key.isIntegralNumber() && (isJinja || key.asLong() >= 0)) {
+            int index = key.asInt() + (key.asInt() < 0 ? whole.size() : 0);
+            found = index > 0 && Values.items(whole).contains(Values.OTHER_HOSTS)
+                    ? Values.OTHER_HOSTS
+                    : whole.path(index);
+        } else {
+            require(whole.isObject() && key.isTextual() && !(isJinja && METHODS.contains(key.asText())));
+            found = whole.path(key.asText());
+        }
+        return found.isMissingNode() ? text(Hole.undefined("")) : found;
     }
 
     private JsonNode primary() {
-        if (token.equals("\"") || token.equals("'")) {
+        if (token.equals("\"") || (isJinja && token.equals("'"))) {
             return string();
         }
         String word = next();
-        if (word.matches("\\d{1,18}(\\.\\d++)?")) {
-            return word.contains(".") ? new DoubleNode(Double.parseDouble(word)) : Values.number(Long.parseLong(word));
+        if (word.matches("(0|[1-9]\\d{0,14})(\\.\\d{1,15})?")) {
+            return isJinja && word.contains(".")
+                    ? new DoubleNode(Double.parseDouble(word))
+                    : TerraformValues.number(text(word));
         }
-        switch (word.toLowerCase(Locale.ROOT)) {
+        if (word.matches(isJinja ? "[Tt]rue|[Ff]alse" : "true|false")) {
+            return truth(Boolean.parseBoolean(word));
+        }
+        if (word.matches(isJinja ? "[Nn]one" : "null")) {
+            return NullNode.getInstance();
+        }
+        switch (word) {
             case "(" -> {
-                List<JsonNode> items = items(")");
-                return items.size() == 1 ? items.get(0) : Values.list(items);
+                JsonNode inner = choice();
+                // Else it is a tuple, which is printed unlike a list.
+                require(skip(")"));
+                return inner;
             }
             case "[" -> {
                 return limited(Values.list(items("]")));
@@ -223,25 +298,20 @@ final class Expression {
             case "{" -> {
                 return limited(map());
             }
-            case "true", "false" -> {
-                return truth(Boolean.parseBoolean(word));
-            }
-            case "none", "null" -> {
-                return NullNode.getInstance();
-            }
             default -> {
                 require(word.matches("[A-Za-z_].*"));
-                return skip("(") ? call(word, List.of(), items(")")) : scope.get(word);
+                if (!skip("(")) {
+                    return scope.get(word);
+                }
+                return limited(isJinja ? arguments(unknown()).function(word) : TerraformValues.call(word, items(")")));
             }
         }
     }
 
-    /** The name of an argument is dropped. */
     private List<JsonNode> items(String closing) {
         List<JsonNode> items = new ArrayList<>();
         while (!skip(closing)) {
-            JsonNode item = choice();
-            items.add(skip("=") ? choice() : item);
+            items.add(choice());
             require(skip(",") || token.equals(closing));
         }
         return items;
@@ -250,9 +320,9 @@ final class Expression {
     private JsonNode map() {
         ObjectNode map = Values.map();
         while (!skip("}")) {
-            String key = language == Language.TERRAFORM && token.matches("[\\w-]++") ? next() : print(choice());
-            require(skip(":") || skip("="));
-            map.set(key, choice());
+            JsonNode key = !isJinja && token.matches("[\\w-]++") ? text(next()) : choice();
+            require(key.isTextual() && (skip(":") || (!isJinja && skip("="))));
+            map.set(key.asText(), choice());
             skip(",");
         }
         return map;
@@ -265,10 +335,13 @@ final class Expression {
         end = stop + 1;
         next();
         String written = code.substring(start, stop);
-        if (language == Language.TERRAFORM && (written.contains("${") || written.contains("%{"))) {
+        if (!isJinja && (written.contains("${") || written.contains("%{"))) {
+            require(!written.replace("\\\"", "").contains("\\"));
             return Template.value(written.replace("\\\"", "\""), language, scope);
         }
-        return text(written.replace("\\n", "\n").replaceAll("\\\\([\"'\\\\])", "$1"));
+        // What another escape means to Ansible depends on where the expression stands.
+        require(!written.replaceAll("\\\\[\"'n]", "").contains("\\"));
+        return text(written.replace("\\n", "\n").replaceAll("\\\\([\"'])", "$1"));
     }
 
     /** The position of the quotation mark that closes this one; at least the length of the text if there is none. */

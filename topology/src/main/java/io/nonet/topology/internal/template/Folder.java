@@ -6,11 +6,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,6 +22,15 @@ import java.util.stream.Stream;
 final class Folder {
     private final SortedMap<String, String> texts;
     private final Map<String, JsonNode> yaml = new HashMap<>();
+
+    private final Map<JsonNode, Integer> lines = new IdentityHashMap<>();
+    private final Map<String, Pattern> patterns = new HashMap<>();
+    private final Map<String, Boolean> setByTasks = new HashMap<>();
+
+    /** The templates that others have included. */
+    final Set<String> included = new HashSet<>();
+    /** The files of variables and tasks that were needed, and are not YAML. */
+    final Set<String> unreadable = new TreeSet<>();
 
     Folder(Map<String, String> texts) {
         this.texts = new TreeMap<>(texts);
@@ -29,7 +42,7 @@ final class Folder {
 
     /** The files whose path below a folder matches a pattern. */
     List<String> below(String folder, String pattern) {
-        Pattern rest = Pattern.compile(pattern, Pattern.DOTALL);
+        Pattern rest = patterns.computeIfAbsent(pattern, any -> Pattern.compile(pattern, Pattern.DOTALL));
         return texts.subMap(folder, folder + Character.MAX_VALUE).keySet().stream()
                 .filter(path -> rest.matcher(path.substring(folder.length())).matches())
                 .toList();
@@ -45,7 +58,50 @@ final class Folder {
     }
 
     JsonNode yaml(String path) {
-        return has(path) ? yaml.computeIfAbsent(path, any -> YamlValues.read(text(path))) : MissingNode.getInstance();
+        return has(path)
+                ? yaml.computeIfAbsent(path, any -> YamlValues.read(text(path), lines))
+                : MissingNode.getInstance();
+    }
+
+    /** The map in a file. One that Ansible Vault has encrypted is taken to hold only secrets, and so to be empty. */
+    JsonNode variables(String path) {
+        return text(path).startsWith("$ANSIBLE_VAULT") ? Values.map() : tasks(path);
+    }
+
+    /** The YAML of a file that a playbook needs. */
+    JsonNode tasks(String path) {
+        JsonNode content = yaml(path);
+        if (!content.isContainerNode()
+                && !text(path).lines().allMatch(line -> line.matches("(---|\\.\\.\\.)?\\s*+(#.*)?"))) {
+            unreadable.add(path);
+        }
+        return content;
+    }
+
+    String include(String path) {
+        included.add(path);
+        return text(path);
+    }
+
+    /** The line in which a part of a YAML file begins; 0 for any other value. */
+    int line(JsonNode part) {
+        return lines.getOrDefault(part, 0);
+    }
+
+    String place(String file, JsonNode part) {
+        return file + ":" + line(part);
+    }
+
+    /** Whether {@code set_fact} or {@code register} may give a host this variable. */
+    boolean isSetByTask(String name) {
+        return setByTasks.computeIfAbsent(name, any -> {
+            Pattern setting = Pattern.compile(
+                    "register:\\s*+" + Pattern.quote(name) + "\\s|set_fact:((?!\\n\\s*+- ).){0,500}?\\b"
+                            + Pattern.quote(name) + "[:=]",
+                    Pattern.DOTALL);
+            return below("", ".*\\.ya?ml").stream()
+                    .anyMatch(path -> setting.matcher(text(path)).find());
+        });
     }
 
     /** The first of these folders that has a file. */

@@ -5,8 +5,6 @@ import static io.nonet.topology.internal.template.Values.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.topology.internal.AgentText;
-import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.Hole;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,26 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Follows playbooks for one host, and notes the files that it would get. It runs no task. Not thread-safe. */
+/** Follows playbooks for one host, and hands the tasks that may touch files to {@link HostFiles}. It runs no task. Not thread-safe. */
 final class HostRun {
-    private static final Pattern SHORT_FORM = Pattern.compile("(\\w++)=((?:\\{\\{.*?}}|\"[^\"]*+\"|\\S)++)");
-    private static final List<String> MODULES = List.of(
-            "template",
-            "copy",
-            "blockinfile",
-            "set_fact",
-            "include_vars",
-            "include_tasks",
-            "import_tasks",
-            "include",
-            "include_role",
-            "import_role",
-            "block");
+    private static final Pattern OF_AN_AGENT =
+            Pattern.compile("(?i)(.*[-_./])?(consul|nomad)([-_](server|client|agent|cluster|role|config\\w*+)s?)?");
+    private static final Pattern CHANGES_THE_RUN =
+            Pattern.compile("set_fact|include_vars|include_tasks|include_role|include|group_by|meta");
     private static final int MOST_TASKS = 20_000;
     private static final int DEEPEST = 30;
 
@@ -41,286 +30,485 @@ final class HostRun {
     private final HostVariables variables;
     private final String host;
     private final Map<String, JsonNode> given;
-    /** By their paths on the host. */
-    private final Map<String, AgentText> files = new TreeMap<>();
+    private final HostFiles files;
 
+    private final ObjectNode included = Values.map();
     private final ObjectNode facts = Values.map();
+    /** The names under which tasks register their results. */
     private final Set<String> results = new HashSet<>();
-    private ObjectNode defaults = Values.map();
-    private ObjectNode ofPlay = Values.map();
-    private String playbook = "";
+
+    private final Set<String> notified = new HashSet<>();
+    private Play play;
+    private boolean hasUnknownGroups;
     private int tasks;
 
-    /**
-     * Where a task stands.
-     *
-     * @param role its folder, or that of the playbook
-     * @param own the variables of the task and of all that is around it, the innermost last
-     * @param conditions the missing variables that decide whether it runs
-     */
-    private record Place(String file, String role, List<JsonNode> own, Set<String> conditions, int depth) {
-        Place with(JsonNode more) {
-            return new Place(
-                    file, role, Stream.concat(own.stream(), Stream.of(more)).toList(), conditions, depth);
-        }
+    /** What holds for all tasks of a play. The variables of its roles do so unless a role is only included. */
+    private final class Play {
+        final String file;
+        final Roles roles;
+        final List<JsonNode> defaults = new ArrayList<>();
+        final List<JsonNode> own = new ArrayList<>();
+        final List<JsonNode> ofRoles = new ArrayList<>();
+        final Set<List<Object>> rolesRun = new HashSet<>();
+        final List<Runnable> handlers = new ArrayList<>();
+        /** Those under which it has not ended. */
+        final Set<String> conditions = new TreeSet<>();
 
-        Place in(String otherFile, String otherRole) {
-            return new Place(otherFile, otherRole, own, conditions, depth + 1);
+        boolean hasEnded;
+
+        Play(String file) {
+            this.file = file;
+            this.roles = variables.rolesOf(file);
         }
     }
 
-    HostRun(Folder folder, HostVariables variables, String host, Map<String, JsonNode> given) {
+    HostRun(Folder folder, HostVariables variables, String host, Map<String, JsonNode> given, HostFiles files) {
         this.folder = folder;
         this.variables = variables;
         this.host = host;
         this.given = given;
-    }
-
-    List<AgentText> installed(String kind, AgentText.Use use) {
-        return files.values().stream()
-                .map(text -> new AgentText(text.file(), text.path(), kind, use, text.lines(), text.unset()))
-                .toList();
+        this.files = files;
+        this.play = new Play("");
     }
 
     void playbook(String file) {
-        playbook = file;
-        for (JsonNode play : folder.yaml(file)) {
-            Place place = new Place(file, Folder.of(file), List.of(), Set.of(), 0);
-            defaults = Values.map();
-            ofPlay = HostVariables.merged(oneOrMany(play.path("vars")));
-            String hosts = oneOrMany(play.path("hosts")).stream()
-                    .map(one -> text(one, place))
-                    .collect(Collectors.joining(","));
-            if (!Hole.isIn(hosts) && !variables.inventory.matches(hosts, host)) {
+        plays(TaskPlace.of(file));
+    }
+
+    private void plays(TaskPlace outer) {
+        for (JsonNode entry : folder.yaml(outer.file())) {
+            play = new Play(outer.file());
+            Optional<String> imported = Playbooks.imported(entry);
+            if (Task.isNever(entry) || isTooMuch(entry, outer)) {
                 continue;
             }
-            oneOrMany(play.path("vars_prompt"))
-                    .forEach(prompt -> ofPlay.put(prompt.path("name").asText(), Hole.of("")));
-            oneOrMany(play.path("vars_files")).forEach(name -> find(text(name, place), "vars/", place)
-                    .ifPresent(found -> ofPlay.setAll(HostVariables.merged(List.of(folder.yaml(found))))));
-            // The defaults of all roles of a play hold for each.
-            play.path("roles").forEach(role -> roleFolder(role, place).ifPresent(this::loadDefaults));
-            tasks(play.path("pre_tasks"), place);
-            play.path("roles").forEach(role -> role(role, place));
-            tasks(play.path("tasks"), place);
-            tasks(play.path("post_tasks"), place);
+            if (imported.isEmpty()) {
+                play(entry, outer);
+                continue;
+            }
+            String name = text(Values.text(imported.get()), outer);
+            folder.find(name, Stream.of(Folder.of(outer.file())))
+                    .ifPresentOrElse(
+                            file -> plays(outer.when(entry)
+                                    .withParameters(entry.path("vars"))
+                                    .in(file)
+                                    .inRole(Folder.of(file), List.of(), List.of())),
+                            () -> refuseIfOfAgent(name, entry, outer));
         }
     }
 
-    private Optional<String> roleFolder(JsonNode call, Place place) {
-        String name = text(call.isObject() ? (call.has("role") ? call.path("role") : call.path("name")) : call, place);
-        Stream<String> near = Folder.above(playbook).stream().flatMap(above -> Stream.of(above + "roles/", above));
-        Stream<String> anywhere = folder.below("", "(.*/)?roles/" + Pattern.quote(name) + "/tasks/[^/]*").stream()
-                .map(path -> path.substring(0, path.lastIndexOf(name + "/tasks/")));
-        return Stream.concat(near, anywhere)
-                .map(above -> Folder.resolveFolder(above, name))
-                .filter(role -> !folder.below(role, "(tasks|meta|defaults)/.*").isEmpty())
-                .findFirst();
+    private void play(JsonNode entry, TaskPlace outer) {
+        // The variables of import_playbook become the play's, and override these.
+        play.own.addAll(oneOrMany(entry.path("vars")));
+        play.own.addAll(outer.parameters());
+        TaskPlace place = TaskPlace.of(outer.file()).withConditions(outer.conditions());
+        String hosts = oneOrMany(entry.path("hosts")).stream()
+                .flatMap(one -> oneOrMany(HostVariables.filled(one, scope(place))).stream())
+                .map(Values::print)
+                .collect(Collectors.joining(","));
+        if (Hole.isIn(hosts)) {
+            play.conditions.addAll(Hole.namesIn(hosts));
+        } else if (!variables.inventory.matches(hosts, host)) {
+            if (!hasUnknownGroups || variables.inventory.knowsAll(hosts)) {
+                return;
+            }
+            play.conditions.add("");
+        }
+        oneOrMany(entry.path("vars_prompt"))
+                .forEach(prompt ->
+                        play.own.add(Values.map().put(prompt.path("name").asText(), Hole.of(""))));
+        for (JsonNode choices : oneOrMany(entry.path("vars_files"))) {
+            Optional<String> found = oneOrMany(choices).stream()
+                    .flatMap(name -> find(text(name, place), "vars/", place).stream())
+                    .findFirst();
+            found.ifPresent(file -> play.own.add(folder.variables(file)));
+            refuseIfUnknown(text(choices, place), found, choices, place);
+        }
+        entry.path("roles").forEach(call -> publish(call, place));
+        Stream.of("pre_tasks", "tasks", "post_tasks").forEach(part -> publishImports(entry.path(part), place));
+        play.handlers.add(() -> handlers(entry.path("handlers"), place));
+        tasks(entry.path("pre_tasks"), place);
+        entry.path("roles").forEach(call -> listedRole(call, place));
+        tasks(entry.path("tasks"), place);
+        runHandlers();
+        tasks(entry.path("post_tasks"), place);
+        runHandlers();
     }
 
-    private void loadDefaults(String role) {
-        defaults.setAll(HostVariables.merged(HostVariables.read(folder, role + "defaults/", "main")));
+    private void runHandlers() {
+        List.copyOf(play.handlers).forEach(Runnable::run);
+        notified.clear();
     }
 
-    /** Its keys but the name are variables, too. */
-    private void role(JsonNode call, Place outer) {
-        roleFolder(call, outer).filter(any -> outer.depth < DEEPEST).ifPresent(role -> {
-            loadDefaults(role);
-            ofPlay.setAll(HostVariables.merged(HostVariables.read(folder, role + "vars/", "main")));
-            ObjectNode parameters = HostVariables.merged(List.of(call, call.path("vars")));
-            parameters.remove(List.of("role", "name"));
-            when(call, outer.in(outer.file, role).with(parameters)).ifPresent(place -> {
-                HostVariables.read(folder, role + "meta/", "main")
-                        .forEach(meta -> meta.path("dependencies").forEach(other -> role(other, place)));
-                String first = call.path("tasks_from").asText("main").replaceFirst("\\.ya?ml$", "");
-                folder.below(role + "tasks/", Pattern.quote(first) + "\\.ya?ml")
-                        .forEach(file -> tasks(folder.yaml(file), place.in(file, role)));
-            });
+    private void handlers(JsonNode list, TaskPlace place) {
+        for (JsonNode handler : list) {
+            if (Stream.concat(Stream.of(handler.path("name")), oneOrMany(handler.path("listen")).stream())
+                    .anyMatch(name -> notified.contains(name.asText()))) {
+                // It runs only if another task has changed something.
+                tasks(Values.list(List.of(handler)), place.when(Values.map().put("when", "handler_is_notified")));
+            }
+        }
+    }
+
+    /** Gives the whole play the variables of a role. */
+    private void publish(JsonNode call, TaskPlace place) {
+        play.roles.find(text(Roles.nameIn(call), place)).ifPresent(role -> {
+            play.defaults.addAll(play.roles.variables(role, "defaults", "main"));
+            play.ofRoles.addAll(play.roles.variables(role, "vars", "main"));
         });
     }
 
-    private void tasks(JsonNode list, Place outer) {
-        for (JsonNode task : list) {
-            results.add(task.path("register").asText());
-            Optional<Map.Entry<String, JsonNode>> module = task.properties().stream()
-                    .filter(entry -> MODULES.contains(shortName(entry.getKey())))
-                    .findFirst();
-            if (module.isEmpty() || task.has("delegate_to") || outer.depth >= DEEPEST) {
+    private void publishImports(JsonNode list, TaskPlace place) {
+        for (JsonNode entry : list) {
+            Task.of(entry)
+                    .filter(task -> task.module().equals("import_role"))
+                    .ifPresent(task -> publish(task.arguments(), place));
+            publishImports(entry.path("block"), place);
+        }
+    }
+
+    /** A role in {@code roles} or in {@code dependencies} runs once in a play, unless its call differs. */
+    private void listedRole(JsonNode call, TaskPlace place) {
+        List<Object> key = List.of(
+                Roles.nameIn(call), Roles.parametersIn(call), call.path("vars"), call.path("when"), call.path("tags"));
+        if (!Task.isNever(call) && !play.rolesRun.contains(key)) {
+            TaskPlace inner = place.when(call).withParameters(Roles.parametersIn(call));
+            role(call, Values.map().set("name", Roles.nameIn(call)), call.path("vars"), inner);
+            if (conditions(inner).isPresent() && !allowsDuplicates(call, place)) {
+                play.rolesRun.add(key);
+            }
+        }
+    }
+
+    private boolean allowsDuplicates(JsonNode call, TaskPlace place) {
+        return play.roles
+                .find(text(Roles.nameIn(call), place))
+                .flatMap(play.roles::meta)
+                .filter(file -> folder.yaml(file).path("allow_duplicates").asBoolean())
+                .isPresent();
+    }
+
+    /** @param arguments those of {@code include_role} */
+    private void role(JsonNode entry, JsonNode arguments, JsonNode own, TaskPlace outer) {
+        String name = text(arguments.path("name"), outer);
+        Optional<String> found = play.roles.find(name);
+        if (found.isEmpty() || isTooMuch(entry, outer)) {
+            refuseIfOfAgent(name, entry, outer);
+            return;
+        }
+        String role = found.get();
+        TaskPlace place = outer.inRole(
+                        role,
+                        play.roles.variables(role, "defaults", entryPoint(arguments, "defaults_from", outer)),
+                        play.roles.variables(role, "vars", entryPoint(arguments, "vars_from", outer)))
+                .withVariables(own);
+        play.roles
+                .meta(role)
+                .ifPresent(meta -> play.roles.dependencies(role).forEach(call -> listedRole(call, place.in(meta))));
+        String first = entryPoint(arguments, "tasks_from", outer);
+        Optional<String> file = folder.below(role + "tasks/", Pattern.quote(first) + "(\\.ya?ml)?").stream()
+                .findFirst();
+        file.ifPresent(path -> tasks(folder.tasks(path), place.in(path)));
+        refuseIfUnknown(first, file, entry, outer);
+        folder.below(role, "handlers/main\\.ya?ml")
+                .forEach(path -> play.handlers.add(() -> handlers(folder.tasks(path), place.in(path))));
+    }
+
+    private String entryPoint(JsonNode arguments, String key, TaskPlace place) {
+        return arguments.has(key) ? text(arguments.get(key), place) : "main";
+    }
+
+    private void tasks(JsonNode list, TaskPlace outer) {
+        for (JsonNode entry : list) {
+            if (Task.isNever(entry) || play.hasEnded || isTooMuch(entry, outer)) {
                 continue;
             }
-            Place place = outer.with(task.path("vars"));
-            for (JsonNode item : items(task, place)) {
-                if (++tasks < MOST_TASKS) {
-                    when(task, place.with(item))
-                            .ifPresent(sure -> run(
-                                    shortName(module.get().getKey()),
-                                    module.get().getValue(),
-                                    sure));
+            TaskPlace place = outer.when(entry).withVariables(entry.path("vars"));
+            if (entry.has("block")) {
+                tasks(entry.path("block"), place.in(place.file()));
+                tasks(entry.path("always"), place.in(place.file()));
+            } else {
+                Task.of(entry).ifPresent(task -> task(task, place));
+            }
+            oneOrMany(entry.path("notify")).forEach(name -> notified.add(name.asText()));
+            if (entry.has("register")) {
+                results.add(entry.path("register").asText());
+                facts.put(
+                        entry.path("register").asText(),
+                        Hole.of(entry.path("register").asText()));
+            }
+        }
+    }
+
+    private void task(Task task, TaskPlace place) {
+        if (task.module().equals("import_tasks")) {
+            include(task, place);
+        } else if (task.module().equals("import_role")) {
+            publish(task.arguments(), place);
+            role(task.entry(), task.arguments(), task.entry().path("vars"), place);
+        } else if (CHANGES_THE_RUN.matcher(task.module()).matches() || HostFiles.mayWrite(task)) {
+            for (TaskPlace round : rounds(task, place)) {
+                if (!isTooMuch(task.entry(), round)) {
+                    conditions(round).ifPresent(conditions -> run(task, round, conditions));
                 }
             }
         }
     }
 
-    private static String shortName(String module) {
-        return module.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
-    }
-
-    /** The variable of each round of a loop; one round without any for other tasks. */
-    private List<JsonNode> items(JsonNode task, Place place) {
-        Optional<String> loop = Stream.of("loop", "with_items", "with_list", "with_fileglob", "with_first_found")
-                .filter(task::has)
+    /** One for each item of a loop, or else only the task's own place. */
+    private List<TaskPlace> rounds(Task task, TaskPlace place) {
+        Optional<Map.Entry<String, JsonNode>> loop = task.entry().properties().stream()
+                .filter(key -> key.getKey().matches("loop|with_\\w++"))
                 .findFirst();
         if (loop.isEmpty()) {
-            return List.of(Values.map());
+            return List.of(place);
         }
-        Stream<JsonNode> items = oneOrMany(HostVariables.filled(task.path(loop.get()), scope(place))).stream();
-        if (loop.get().equals("with_fileglob")) {
-            items = items.flatMap(glob -> Stream.of("files/", "", "templates/")
-                            .flatMap(part -> folder
-                                    .below(
-                                            Folder.resolveFolder(place.role + part, Folder.of(print(glob))),
-                                            Pattern.quote(Folder.name(print(glob)))
-                                                    .replace("*", "\\E[^/]*\\Q"))
-                                    .stream()))
-                    .distinct()
-                    .map(path -> Values.text("/" + path));
-        }
-        String name = task.path("loop_control").path("loop_var").asText("item");
-        return items.<JsonNode>map(item -> Values.map().set(name, item)).toList();
+        JsonNode all = HostVariables.filled(loop.get().getValue(), scope(place));
+        Stream<JsonNode> written = oneOrMany(all).stream();
+        Stream<JsonNode> items =
+                switch (loop.get().getKey()) {
+                    case "loop", "with_list" -> written;
+                    case "with_items" ->
+                        written.flatMap(item -> item.isArray() ? oneOrMany(item).stream() : Stream.of(item));
+                    case "with_dict" ->
+                        oneOrMany(new JinjaFunctions(all, List.of(), Map.of(), scope(place)).filter("dict2items"))
+                                .stream();
+                    case "with_fileglob" -> written.flatMap(glob -> matching(glob, place));
+                    case "with_first_found" -> firstFound(all, task, place).stream();
+                    default -> Stream.of(Values.unknown());
+                };
+        JsonNode control = task.entry().path("loop_control");
+        List<TaskPlace> rounds = new ArrayList<>();
+        items.forEach(item -> {
+            ObjectNode own = Values.map().set(control.path("loop_var").asText("item"), item);
+            rounds.add(place.withParameters(own.put(control.path("index_var").asText(), rounds.size())));
+        });
+        return rounds;
     }
 
-    /** Empty if the task does not run. A condition on a fact or on the result of a task holds: it asks what is still to do. */
-    private Optional<Place> when(JsonNode task, Place place) {
-        Set<String> conditions = new HashSet<>(place.conditions);
-        for (JsonNode condition : oneOrMany(task.path("when"))) {
-            JsonNode value = Expression.compute(
-                    print(condition).replaceAll("^\\s*+\\{\\{|}}\\s*+$", ""), Language.JINJA, scope(place));
+    private Stream<JsonNode> matching(JsonNode glob, TaskPlace place) {
+        if (Values.isUnknown(glob)) {
+            return Stream.of(glob);
+        }
+        String name = Pattern.quote(Folder.name(print(glob))).replace("*", "\\E[^/]*\\Q");
+        return near("files/", place)
+                .map(start -> folder.below(Folder.resolveFolder(start, Folder.of(print(glob))), name))
+                .filter(paths -> !paths.isEmpty())
+                .limit(1)
+                .flatMap(List::stream)
+                .map(path -> Values.text("/" + path));
+    }
+
+    /** A name that depends on a fact is unknown only if some file could have it. */
+    private Optional<JsonNode> firstFound(JsonNode choices, Task task, TaskPlace place) {
+        String part =
+                task.module().contains("var") ? "vars/" : task.module().equals("template") ? "templates/" : "files/";
+        for (JsonNode choice : oneOrMany(choices)) {
+            List<JsonNode> starts = choice.has("paths") ? oneOrMany(choice.path("paths")) : List.of(Values.text("."));
+            for (JsonNode name : oneOrMany(choice.isObject() ? choice.path("files") : choice)) {
+                for (JsonNode start : starts) {
+                    String path = print(name).startsWith("/") ? print(name) : print(start) + "/" + print(name);
+                    if (!candidates(path, part, place).isEmpty()) {
+                        return Optional.of(Values.text(
+                                find(path, part, place).map("/"::concat).orElse(path)));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The missing variables that decide whether a task runs. Empty if it does not. */
+    private Optional<Set<String>> conditions(TaskPlace place) {
+        Set<String> conditions = new TreeSet<>(play.conditions);
+        for (JsonNode condition : place.conditions()) {
+            JsonNode value = Hole.isIn(condition.asText()) ? condition : truthOf(print(condition), scope(place));
             if (!Values.holds(value).orElse(true)) {
                 return Optional.empty();
             }
-            Hole.namesIn(value.asText()).stream()
-                    .filter(name -> !name.matches("(ansible_|hostvars|inventory_file).*|")
-                            && !results.contains(name.replaceFirst("\\..*", "")))
-                    .forEach(conditions::add);
+            if (Values.holds(value).isEmpty()) {
+                conditions.addAll(Hole.namesIn(Values.unknown(value).asText()));
+            }
         }
-        return Optional.of(new Place(place.file, place.role, place.own, conditions, place.depth));
+        return Optional.of(conditions);
     }
 
-    private void run(String module, JsonNode written, Place place) {
-        JsonNode arguments =
-                written.isTextual() && written.asText().contains("=") ? shortForm(written.asText()) : written;
-        String file = text(
-                written.isTextual()
-                        ? Values.text(written.asText().replaceFirst("(?s)\\s++\\w++=.*", ""))
-                        : written.path("file"),
-                place);
-        switch (module) {
-            case "block" -> tasks(written, place.in(place.file, place.role));
-            case "set_fact" ->
-                arguments
-                        .properties()
-                        .forEach(fact -> facts.set(
-                                fact.getKey(),
-                                place.conditions.isEmpty()
-                                        ? HostVariables.filled(fact.getValue(), scope(place))
-                                        : Values.text(Hole.of(place.conditions))));
-            case "include_vars" ->
-                find(file, "vars/", place)
-                        .ifPresent(found -> facts.setAll(HostVariables.merged(List.of(folder.yaml(found)))));
-            case "include_role", "import_role" -> role(arguments, place);
-            case "template", "copy", "blockinfile" -> install(module, arguments, place);
-            default ->
-                find(file, "tasks/", place)
-                        .ifPresent(found -> tasks(
-                                folder.yaml(found), place.in(found, place.role).with(arguments)));
+    /** What a text such as {@code "false"} means as a condition differs between the versions of Ansible. */
+    private static JsonNode truthOf(String code, Scope scope) {
+        String bare = code.strip().replaceFirst("(?s)^\\{\\{(.*)}}$", "$1").strip();
+        JsonNode value = Expression.condition(bare, Language.ANSIBLE, scope);
+        return Python.isText(value) && value.asText().matches("(?i)false|no")
+                ? Values.text(Hole.of(bare.matches("\\w++") ? bare : ""))
+                : value;
+    }
+
+    private void run(Task task, TaskPlace place, Set<String> conditions) {
+        TaskPlace decided = place.withConditions(
+                        conditions.isEmpty() ? List.of() : List.of(Values.text(Hole.of(conditions))))
+                .withParameters(task.entry().path("vars"));
+        switch (task.module()) {
+            case "set_fact" -> {
+                JsonNode values = HostVariables.filled(task.arguments(), scope(place));
+                values.properties()
+                        .forEach(fact -> set(facts, fact.getKey(), asFact(fact.getValue()), conditions, place));
+            }
+            case "include_vars" -> includeVariables(task, place, conditions);
+            case "include_role" -> {
+                if (task.argument("public").asBoolean()) {
+                    publish(task.arguments(), place);
+                }
+                role(task.entry(), task.arguments(), Values.map(), decided);
+            }
+            case "include_tasks" -> include(task, decided);
+            case "include" -> include(task, decided.withParameters(task.arguments()));
+            case "group_by" -> hasUnknownGroups = true;
+            case "meta" -> {
+                if (task.argument("free_form").asText().matches("end_(play|host|batch)")) {
+                    play.hasEnded = conditions.isEmpty();
+                    play.conditions.addAll(conditions);
+                }
+            }
+            default -> {
+                Set<String> ofResults = conditions.stream()
+                        .filter(name -> results.contains(name.replaceFirst("\\..*", "")))
+                        .collect(Collectors.toSet());
+                files.apply(new HostFiles.Step(
+                        task,
+                        place.file(),
+                        scope(place),
+                        conditions,
+                        ofResults,
+                        (name, part) -> find(name, part, place)));
+            }
         }
     }
 
-    private static JsonNode shortForm(String text) {
-        ObjectNode arguments = Values.map();
-        SHORT_FORM
-                .matcher(text.length() > 1000 ? "" : text)
-                .results()
-                .forEach(found -> arguments.put(found.group(1), found.group(2).replaceAll("^[\"']|[\"']$", "")));
-        return arguments;
+    /** Before 2.19, {@code set_fact} makes a truth value of such a word. */
+    private static JsonNode asFact(JsonNode value) {
+        return value.isTextual() && value.asText().matches("(?i)true|false|yes|no") && !(value instanceof Values.Loose)
+                ? Values.unknown()
+                : value;
     }
 
-    private void install(String module, JsonNode arguments, Place place) {
-        String source = text(arguments.path("src"), place);
-        String path = text(arguments.has("dest") ? arguments.path("dest") : arguments.path("path"), place);
-        if (path.endsWith("/") || path.endsWith(".d")) {
-            path = path.replaceFirst("/$", "") + "/" + Folder.name(source);
+    /** A variable that may or may not be set is unknown, unless it has that value anyway. */
+    private void set(ObjectNode layer, String name, JsonNode value, Set<String> conditions, TaskPlace place) {
+        if (conditions.isEmpty()) {
+            layer.set(name, value);
+        } else if (!scope(place).find(name).equals(Optional.of(value))) {
+            layer.put(name, Hole.doubtful(name));
         }
-        if (!path.matches("(?s).*\\.(hcl|json)") && !Hole.isIn(Folder.name(path))) {
-            return;
-        }
-        Scope scope = scope(place);
-        Optional<String> file = find(source, module.equals("template") ? "templates/" : "files/", place);
-        String inline = print(arguments.has("block") ? arguments.path("block") : arguments.path("content"));
-        if (file.isEmpty() && inline.isEmpty()) {
-            return;
-        }
-        List<Line> lines = new ArrayList<>(
-                module.equals("blockinfile") && files.containsKey(path)
-                        ? files.get(path).lines()
-                        : List.of());
-        List<Line> own = file.map(found -> Line.of(folder.text(found))).orElseGet(() -> linesIn(place.file, inline));
-        for (Line line : module.equals("copy") && file.isPresent() ? own : Template.fill(own, Language.JINJA, scope)) {
-            Set<String> conditions = new HashSet<>(place.conditions);
-            conditions.addAll(line.conditions());
-            lines.add(new Line(line.text(), line.number(), conditions));
-        }
-        String name = module.equals("blockinfile") && files.containsKey(path)
-                ? files.get(path).file()
-                : file.orElse(place.file);
-        // A file that may or may not replace another one leaves both open.
-        String key = place.conditions.isEmpty() ? path : path + "\n" + name;
-        files.put(key, new AgentText(name, path, "", AgentText.Use.INSTALLED, lines, scope.unset));
     }
 
-    /** The lines of a text in YAML, with their numbers in that file. */
-    private List<Line> linesIn(String file, String text) {
-        String first = text.lines().findFirst().orElse("").strip();
-        int before = Line.of(folder.text(file)).stream()
-                .filter(line -> line.text().contains(first))
-                .mapToInt(line -> line.number() - 1)
+    private void includeVariables(Task task, TaskPlace place, Set<String> conditions) {
+        String name = text(task.argument("file", "free_form", "dir"), place);
+        List<String> found = task.arguments().has("dir")
+                ? near("vars/", place)
+                        .map(start -> folder.below(Folder.resolveFolder(start, name), ".*\\.(ya?ml|json)"))
+                        .filter(paths -> !paths.isEmpty())
+                        .findFirst()
+                        .orElse(List.of())
+                : candidates(name, "vars/", place);
+        Set<String> unsure = new HashSet<>(conditions);
+        unsure.addAll(Hole.namesIn(name));
+        if (task.arguments().properties().stream().anyMatch(key -> !key.getKey().matches("file|free_form|dir|name"))) {
+            unsure.add("");
+        }
+        JsonNode values =
+                HostVariables.merged(found.stream().map(folder::variables).toList());
+        (task.arguments().has("name") ? Values.map().<JsonNode>set(text(task.argument("name"), place), values) : values)
+                .properties()
+                .forEach(entry -> set(included, entry.getKey(), entry.getValue(), unsure, place));
+    }
+
+    /** If its name is unknown, each file that could have it may run. */
+    private void include(Task task, TaskPlace place) {
+        String name = text(task.argument("file", "free_form"), place);
+        List<String> found = candidates(name, "tasks/", place);
+        TaskPlace inner = Hole.isIn(name) ? place.when(Values.map().put("when", Hole.of(Hole.namesIn(name)))) : place;
+        found.stream()
+                .filter(file -> !Hole.isIn(name) || (!file.equals(place.file()) && !file.matches(".*/main\\.ya?ml")))
+                .forEach(file -> tasks(folder.tasks(file), inner.in(file)));
+        if (found.isEmpty() && !Hole.isIn(name)) {
+            refuseIfOfAgent(name, task.entry(), place);
+        }
+    }
+
+    /** The file of this name. If it has holes, they are all files that it could name. */
+    private List<String> candidates(String name, String part, TaskPlace place) {
+        if (!Hole.isIn(name)) {
+            return find(name, part, place).stream().toList();
+        }
+        String pattern = Pattern.quote(Hole.shown(Folder.name(name))).replaceAll("\\*++", "\\\\E[^/]*\\\\Q");
+        String below = Hole.isIn(Folder.of(name)) ? "" : Folder.of(name);
+        return near(part, place)
+                .map(start -> folder.below(
+                        Folder.resolveFolder(start, below), (below.equals(Folder.of(name)) ? "" : "(.*/)?") + pattern))
+                .filter(paths -> !paths.isEmpty())
                 .findFirst()
-                .orElse(0);
-        return Line.of(text).stream()
-                .map(line -> new Line(line.text(), before + line.number(), Set.of()))
-                .toList();
+                .orElse(List.of());
     }
 
-    private Optional<String> find(String name, String part, Place place) {
-        return folder.find(
-                name,
-                Stream.of(place.role, Folder.of(place.file), Folder.of(playbook))
+    private void refuseIfUnknown(String name, Optional<String> found, JsonNode entry, TaskPlace place) {
+        if (found.isEmpty() && Hole.isIn(name) && conditions(place).isPresent()) {
+            Hole.namesIn(name).forEach(variable -> files.ask(variable, folder.place(place.file(), entry)));
+        }
+    }
+
+    /** Of a role or a file that is not there, only its name tells whether it configures an agent. */
+    private void refuseIfOfAgent(String name, JsonNode entry, TaskPlace place) {
+        refuseIfUnknown(name, Optional.empty(), entry, place);
+        if (OF_AN_AGENT.matcher(name.replaceFirst("\\.ya?ml$", "")).matches()
+                && conditions(place).isPresent()) {
+            files.refuse(folder.place(place.file(), entry), name + " is not in this folder");
+        }
+    }
+
+    private boolean isTooMuch(JsonNode entry, TaskPlace place) {
+        boolean isTooMuch = ++tasks > MOST_TASKS || place.depth() > 2 * DEEPEST;
+        if (isTooMuch && !play.hasEnded) {
+            files.refuse(folder.place(place.file(), entry), "too many tasks come before it, or lie around it");
+            play.hasEnded = true;
+        }
+        return isTooMuch;
+    }
+
+    private Optional<String> find(String name, String part, TaskPlace place) {
+        return folder.find(name, near(part, place));
+    }
+
+    /** The folders in which Ansible looks for a file. Tasks are first looked for beside the one that includes them. */
+    private Stream<String> near(String part, TaskPlace place) {
+        return Stream.concat(
+                part.equals("tasks/") ? Stream.of(Folder.of(place.file())) : Stream.empty(),
+                Stream.of(place.role(), Folder.of(place.file()), Folder.of(play.file))
                         .flatMap(near -> Stream.of(near + part, near)));
     }
 
-    private String text(JsonNode value, Place place) {
+    private String text(JsonNode value, TaskPlace place) {
         return print(HostVariables.filled(value, scope(place)));
     }
 
-    private Scope scope(Place place) {
-        List<JsonNode> layers = new ArrayList<>(List.of(defaults, variables.of(host, playbook), ofPlay, facts));
-        layers.addAll(place.own);
+    private Scope scope(TaskPlace place) {
+        List<JsonNode> layers = new ArrayList<>(play.defaults);
+        layers.addAll(place.defaults());
+        layers.addAll(variables.of(host, play.file));
+        layers.addAll(play.own);
+        layers.addAll(play.ofRoles);
+        layers.addAll(place.variables());
+        layers.addAll(List.of(included, facts));
+        layers.addAll(place.parameters());
+        layers.add(Values.map()
+                .put("role_path", "/" + place.role())
+                .put("role_name", Folder.name(place.role().replaceFirst("/$", ""))));
         return new Scope(given, new Scope.Source() {
             @Override
             public Optional<JsonNode> find(String name, Scope scope) {
-                if (name.equals("role_path") || results.contains(name)) {
-                    return Optional.of(Values.text(name.equals("role_path") ? "/" + place.role : Hole.of(name)));
-                }
-                return layers.stream()
-                        .filter(layer -> layer.has(name))
-                        .reduce((earlier, later) -> later)
-                        .map(layer -> HostVariables.filled(layer.get(name), scope))
-                        .or(() -> variables.builtIn(name, host, playbook, scope));
+                return variables.find(name, layers, host, play.file, scope);
             }
 
             @Override
             public Optional<String> template(String name) {
-                return HostRun.this.find(name, "templates/", place).map(folder::text);
+                return HostRun.this.find(name, "templates/", place).map(folder::include);
             }
         });
     }

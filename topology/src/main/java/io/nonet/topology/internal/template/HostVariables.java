@@ -17,11 +17,15 @@ final class HostVariables {
     private static final Map<String, String> FACTS =
             Map.of("os_family", "Debian", "system", "Linux", "service_mgr", "systemd");
 
+    private static final Pattern OF_ANSIBLE =
+            Pattern.compile("hostvars|play_hosts|omit|vars|ansible_facts|template_\\w++");
+
     final Inventory inventory;
     private final Folder folder;
     private final String besideInventory;
     private final JsonNode groups;
-    private final Map<String, JsonNode> known = new HashMap<>();
+    private final Map<String, List<JsonNode>> known = new HashMap<>();
+    private final Map<String, Roles> roles = new HashMap<>();
 
     HostVariables(Folder folder, Inventory inventory, String besideInventory) {
         this.folder = folder;
@@ -30,32 +34,40 @@ final class HostVariables {
         this.groups = inventory.members();
     }
 
-    /** A map of them as they are written, in which the more specific ones have replaced the others. */
-    JsonNode of(String host, String playbook) {
+    Roles rolesOf(String playbook) {
+        return roles.computeIfAbsent(Folder.of(playbook), any -> new Roles(folder, playbook));
+    }
+
+    /** Maps of them as they are written. A later one overrides the earlier ones. */
+    List<JsonNode> of(String host, String playbook) {
         return known.computeIfAbsent(host + "\n" + Folder.of(playbook), any -> {
-            List<String> places = new ArrayList<>(Folder.above(playbook));
-            places.add(besideInventory);
+            // An inventory that is not in the repository may be in any folder above the playbook.
+            List<String> places = Stream.concat(
+                            inventory.isAssumed() ? Folder.above(playbook).stream() : Stream.empty(),
+                            Stream.of(besideInventory, Folder.of(playbook)))
+                    .toList();
+            List<String> own = inventory.groupsOf(host);
             List<JsonNode> layers = new ArrayList<>();
-            inventory.groupsOf(host).forEach(group -> layers.add(inventory.ofGroup(group)));
-            inventory.groupsOf(host).forEach(group -> layers.addAll(files(places, "group_vars/", group)));
+            own.forEach(group -> layers.add(inventory.ofGroup(group)));
+            places.forEach(place -> layers.addAll(read(folder, place + "group_vars/", "all")));
+            for (String place : places) {
+                own.stream().skip(1).forEach(group -> layers.addAll(read(folder, place + "group_vars/", group)));
+            }
             layers.add(inventory.ofHost(host));
-            layers.addAll(files(places, "host_vars/", host));
-            return merged(layers);
+            places.forEach(place -> layers.addAll(read(folder, place + "host_vars/", host)));
+            return layers;
         });
     }
 
-    /** @param places the first one wins */
-    private List<JsonNode> files(List<String> places, String part, String name) {
-        List<JsonNode> files = new ArrayList<>();
-        places.forEach(place -> files.addAll(0, read(folder, place + part, name)));
-        return files;
-    }
-
-    /** The file of this name, or all in the folder of this name. */
+    /** The first of the folder of this name, and the files of this name. Only a role's files come before its folder. */
     static List<JsonNode> read(Folder folder, String place, String name) {
-        return folder.below(place, Pattern.quote(name) + "(/[^.]*)?(\\.ya?ml|\\.json)?").stream()
-                .map(folder::yaml)
-                .toList();
+        List<String> within = folder.below(place + name + "/", "([^./]*/)*+[^.]*+(.*\\.(ya?ml|json))?");
+        Optional<String> file = Stream.of("", ".yml", ".yaml", ".json")
+                .map(ending -> place + name + ending)
+                .filter(folder::has)
+                .findFirst();
+        boolean isFile = file.isPresent() && (within.isEmpty() || !place.endsWith("_vars/"));
+        return (isFile ? file.stream() : within.stream()).map(folder::variables).toList();
     }
 
     static ObjectNode merged(List<JsonNode> layers) {
@@ -64,28 +76,45 @@ final class HostVariables {
         return all;
     }
 
-    /** One that Ansible sets itself. */
-    Optional<JsonNode> builtIn(String name, String host, String playbook, Scope scope) {
-        if (name.startsWith("hostvars.")) {
-            return ofOtherHost(name.substring("hostvars.".length()), playbook, scope);
+    /** The value in the last layer that has it, or else one that Ansible sets itself. */
+    Optional<JsonNode> find(String name, List<JsonNode> layers, String host, String playbook, Scope scope) {
+        for (int i = layers.size() - 1; i >= 0; i--) {
+            if (layers.get(i).has(name)) {
+                return Optional.of(filled(layers.get(i).get(name), scope));
+            }
         }
+        return name.startsWith("hostvars.")
+                ? ofOtherHost(name.substring("hostvars.".length()), playbook, scope)
+                : builtIn(name, host, playbook);
+    }
+
+    private Optional<JsonNode> builtIn(String name, String host, String playbook) {
         String fact = name.replaceFirst("^ansible_(facts\\.)?", "");
-        if (name.matches("inventory_hostname|ansible_(facts\\.)?(hostname|nodename|fqdn)")) {
-            return Optional.of(Values.text(fact.equals("hostname") ? shortName(host) : host));
-        }
+        boolean hasName = !inventory.isAssumed() && !host.matches("[\\d.]++");
         return Optional.ofNullable(
                 switch (name) {
+                    case "inventory_hostname" -> Values.text(host);
                     case "inventory_hostname_short" -> Values.text(shortName(host));
                     case "group_names" ->
                         Values.list(inventory.groupsOf(host).stream()
                                 .skip(1)
+                                .sorted()
                                 .map(Values::text)
                                 .toList());
                     case "groups" -> groups;
                     case "playbook_dir" -> Values.text("/" + Folder.of(playbook));
                     case "inventory_dir" -> Values.text("/" + besideInventory);
-                    case "hostvars", "play_hosts", "omit" -> Values.text(Hole.of(name));
-                    default -> fact.equals(name) ? null : Values.text(FACTS.getOrDefault(fact, Hole.of(name)));
+                    case "ansible_managed" -> Values.text("Ansible managed");
+                    case "ansible_check_mode" -> Values.truth(false);
+                    // A machine is usually called as in the inventory.
+                    case "ansible_hostname", "ansible_facts.hostname" ->
+                        Values.text(hasName ? shortName(host) : Hole.of(name));
+                    default -> {
+                        if (OF_ANSIBLE.matcher(name).matches()) {
+                            yield Values.text(Hole.of(name));
+                        }
+                        yield fact.equals(name) ? null : Values.text(FACTS.getOrDefault(fact, Hole.doubtful(name)));
+                    }
                 });
     }
 
@@ -93,12 +122,16 @@ final class HostVariables {
         return host.matches("[\\d.]++") ? host : host.replaceFirst("\\..*", "");
     }
 
+    /** @param rest the name of a host, which may have dots, and that of a variable */
     private Optional<JsonNode> ofOtherHost(String rest, String playbook, Scope scope) {
-        return inventory.hosts().stream()
-                .filter(host -> rest.startsWith(host + "."))
-                .flatMap(host -> Stream.ofNullable(of(host, playbook).get(rest.substring(host.length() + 1))))
-                .findFirst()
-                .map(value -> filled(value, scope));
+        String host = rest.substring(0, Math.max(0, rest.lastIndexOf('.')));
+        String name = rest.substring(rest.lastIndexOf('.') + 1);
+        if (!inventory.has(host) || folder.isSetByTask(name)) {
+            return Optional.empty();
+        }
+        return scope.reading((other, inner) -> find(other, of(host, playbook), host, playbook, inner))
+                .find(name)
+                .filter(value -> !Hole.mayBeUndefined(Values.print(value)));
     }
 
     /** A value is a template, too. */
@@ -116,6 +149,8 @@ final class HostVariables {
         if (!scope.allows(1)) {
             return Values.unknown();
         }
-        return value.isTextual() ? Template.value(value.asText(), Language.JINJA, scope) : value;
+        return value.isTextual() && value.asText().contains("{")
+                ? Template.value(value.asText(), Language.ANSIBLE, scope)
+                : value;
     }
 }

@@ -2,26 +2,33 @@ package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The hosts of Ansible with their groups, and the variables that an inventory file gives them. Not thread-safe. */
 final class Inventory {
     private static final Pattern SECTION = Pattern.compile("\\[([\\w.-]++)(?::(vars|children))?]\\s*+(?:[#;].*)?");
-    private static final Pattern ASSIGNMENT = Pattern.compile("(\\w++) *+= *+(\"[^\"]*+\"|'[^']*+'|\\[[^]]*+]|\\S*+)");
-    private static final Pattern RANGE = Pattern.compile("(.*)\\[(\\d{1,4}):(\\d{1,4})](.*)");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(\\w++) *+= *+((?:\"[^\"]*+\"|'[^']*+'|\\S)*+)");
+    private static final Pattern RANGE = Pattern.compile("(.*?)\\[(\\d{1,4}|[a-z]):(\\d{1,4}|[a-z])](.*)");
+    private static final Pattern SLICE = Pattern.compile("([\\w.-]++)\\[(-?\\d{1,5})(?::(\\d{0,5}))?]");
     private static final String OF_A_KIND = "(?i).*(server|client|worker|master|agent|control|manager|leader).*";
-    private static final int MOST_HOSTS = 200;
+    private static final int MOST_HOSTS = 10_000;
 
     /** The groups that each host and each group is in. */
     private final Map<String, Set<String>> hosts = new LinkedHashMap<>();
@@ -29,6 +36,12 @@ final class Inventory {
     private final Map<String, Set<String>> parents = new LinkedHashMap<>();
     private final Map<String, ObjectNode> hostVariables = new LinkedHashMap<>();
     private final Map<String, ObjectNode> groupVariables = new LinkedHashMap<>();
+    private final Map<String, List<String>> ordered = new HashMap<>();
+    /** The hosts and the groups that are directly in each group. */
+    private final Map<String, Set<String>> listed = new HashMap<>();
+
+    private final Map<String, Set<String>> children = new HashMap<>();
+    private final Map<String, List<String>> members = new HashMap<>();
     private final boolean isAssumed;
 
     private Inventory(boolean isAssumed) {
@@ -80,29 +93,40 @@ final class Inventory {
                 part = section.group(2) == null ? "" : section.group(2);
                 parentsOf(group);
             } else if (part.equals("children")) {
-                parentsOf(first).add(group);
+                addChild(first, group);
             } else if (part.equals("vars")) {
-                variables(groupVariables, group).setAll(assignments(line));
+                String[] sides = (line + (line.contains("=") ? "" : "=")).split("=", 2);
+                variables(groupVariables, group).set(sides[0].strip(), literal(sides[1].strip()));
             } else {
                 for (String host : add(first, group)) {
-                    variables(hostVariables, host).setAll(assignments(line));
+                    variables(hostVariables, host).setAll(assignments(line.replaceFirst("\\s#.*", "")));
                 }
             }
         }
     }
 
-    /** The words of the form {@code name=value} in a text. */
+    /** The words of the form {@code name=value} in a text. Their quotation marks are a shell's. */
     static ObjectNode assignments(String line) {
         ObjectNode values = Values.map();
-        ASSIGNMENT.matcher(line).results().forEach(found -> {
-            String text = found.group(2).replaceAll("^[\"']|[\"']$", "");
-            values.set(
-                    found.group(1),
-                    text.startsWith("[")
-                            ? YamlValues.read(text)
-                            : text.matches("(?i)true|false|\\d++") ? YamlValues.plain(text) : Values.text(text));
-        });
+        ASSIGNMENT
+                .matcher(line)
+                .results()
+                .forEach(found -> values.set(
+                        found.group(1), literal(found.group(2).replaceAll("\"([^\"]*+)\"|'([^']*+)'", "$1$2"))));
         return values;
+    }
+
+    /** A value is Python's if it can be, and else a text, as {@code true} is. */
+    private static JsonNode literal(String text) {
+        String bare = text.replaceAll("\"[^\"]*+\"|'[^']*+'", "1");
+        if (!bare.replaceFirst("\\s*+#.*", "").matches("(True|False|None|[-\\d.\\[\\]{}:,\\s]++)++")
+                || bare.matches(".*(\\d\\.\\d++\\.|\\d-).*|[\\d.]++:.*")) {
+            return Values.text(text);
+        }
+        return Expression.compute(
+                bare.contains("#") && !text.matches(".*[\"'].*#.*[\"'].*") ? text.replaceFirst("#.*", "") : text,
+                Language.JINJA,
+                new Scope(Map.of(), (name, scope) -> Optional.empty()));
     }
 
     private void readYaml(String group, JsonNode content) {
@@ -117,33 +141,45 @@ final class Inventory {
                     }
                 }));
         content.path("children").properties().forEach(child -> {
-            parentsOf(child.getKey()).add(group);
+            addChild(child.getKey(), group);
             readYaml(child.getKey(), child.getValue());
         });
     }
 
     /** Returns the hosts that a name such as {@code web[01:03]} stands for. */
     private List<String> add(String name, String group) {
-        Matcher range = RANGE.matcher(name);
-        List<String> names = range.matches()
-                ? IntStream.rangeClosed(Integer.parseInt(range.group(2)), Integer.parseInt(range.group(3)))
-                        .mapToObj(i -> range.group(1)
-                                + "0"
-                                        .repeat(Math.max(
-                                                0,
-                                                range.group(2).length()
-                                                        - Integer.toString(i).length()))
-                                + i
-                                + range.group(4))
-                        .limit(MOST_HOSTS)
-                        .toList()
-                : List.of(name);
         parentsOf(group);
-        names.stream()
-                .filter(host -> host.matches("[\\w.:-]++") && (hosts.containsKey(host) || hosts.size() < MOST_HOSTS))
-                .forEach(host -> hosts.computeIfAbsent(host, any -> new LinkedHashSet<>())
-                        .add(group));
+        List<String> names = expanded(name)
+                .map(host -> host.replaceFirst("^([^:]++):\\d++$", "$1"))
+                .filter(host -> host.matches("[\\w.:@-]++"))
+                .limit(MOST_HOSTS + 1)
+                .toList();
+        names.forEach(host ->
+                hosts.computeIfAbsent(host, any -> new LinkedHashSet<>()).add(group));
+        listed.computeIfAbsent(group, any -> new LinkedHashSet<>()).addAll(names);
+        if (hosts.size() > MOST_HOSTS) {
+            throw new TopologyException("like", "an inventory of at most " + MOST_HOSTS + " hosts", "more");
+        }
         return names;
+    }
+
+    private static Stream<String> expanded(String name) {
+        Matcher range = RANGE.matcher(name);
+        if (!range.matches()) {
+            return Stream.of(name);
+        }
+        String from = range.group(2);
+        String to = range.group(3);
+        Stream<String> steps = (from + to).matches("\\d++")
+                ? IntStream.rangeClosed(Integer.parseInt(from), Integer.parseInt(to))
+                        .mapToObj(i -> String.format(Locale.ROOT, "%0" + from.length() + "d", i))
+                : IntStream.rangeClosed(from.charAt(0), to.charAt(0)).mapToObj(Character::toString);
+        return steps.flatMap(step -> expanded(range.group(1) + step + range.group(4)));
+    }
+
+    private void addChild(String child, String group) {
+        parentsOf(child).add(group);
+        children.computeIfAbsent(group, any -> new LinkedHashSet<>()).add(child);
     }
 
     private Set<String> parentsOf(String group) {
@@ -166,16 +202,37 @@ final class Inventory {
         return parents.keySet();
     }
 
-    /** In the order in which their variables are read: {@code all} first, and a parent before its children. */
+    boolean has(String host) {
+        return hosts.containsKey(host);
+    }
+
+    /** In the order in which their variables are read: {@code all} first, and then by depth, priority and name. */
     List<String> groupsOf(String host) {
-        return Stream.concat(
-                        Stream.of("all"),
-                        withParents(hosts.getOrDefault(host, Set.of())).stream()
-                                .sorted(Comparator.comparing((String group) ->
-                                                withParents(Set.of(group)).size())
-                                        .thenComparing(group -> group)))
-                .distinct()
-                .toList();
+        return ordered.computeIfAbsent(host, any -> {
+            Set<String> own = withParents(hosts.getOrDefault(host, Set.of()));
+            return Stream.concat(
+                            Stream.of("all"),
+                            (own.isEmpty() && !isAssumed ? Set.of("ungrouped") : own)
+                                    .stream()
+                                            .sorted(Comparator.comparingInt(this::depth)
+                                                    .thenComparingInt(group -> ofGroup(group)
+                                                            .path("ansible_group_priority")
+                                                            .asInt(1))
+                                                    .thenComparing(group -> group)))
+                    .toList();
+        });
+    }
+
+    /** The longest way up to {@code all}. */
+    private int depth(String group) {
+        int depth = 0;
+        for (Set<String> level = Set.of(group); !level.isEmpty() && depth <= parents.size(); depth++) {
+            level = level.stream()
+                    .flatMap(one -> parents.getOrDefault(one, Set.of()).stream())
+                    .filter(parent -> !parent.equals("all"))
+                    .collect(Collectors.toSet());
+        }
+        return depth;
     }
 
     private Set<String> withParents(Set<String> groups) {
@@ -200,28 +257,71 @@ final class Inventory {
 
     /** Ansible's variable {@code groups}. */
     JsonNode members() {
-        ObjectNode members = Values.map();
-        groups().forEach(members::putArray);
-        hosts.keySet().forEach(host -> groupsOf(host)
-                .forEach(group -> members.withArrayProperty(group).add(host)));
-        if (isAssumed) {
-            members.properties()
-                    .forEach(group -> members.withArrayProperty(group.getKey()).add(Values.OTHER_HOSTS));
+        ObjectNode all = Values.map();
+        for (String group : Stream.concat(Stream.of("all"), groups().stream()).toList()) {
+            all.set(group, Values.list(hostsOf(group).stream().map(Values::text).toList()));
         }
-        return members;
+        if (isAssumed) {
+            all.properties()
+                    .forEach(group -> all.withArrayProperty(group.getKey()).add(Values.OTHER_HOSTS));
+        }
+        return all;
+    }
+
+    /** A group's own hosts come first, and then those of its children, level by level. */
+    private List<String> hostsOf(String group) {
+        return members.computeIfAbsent(group, any -> {
+            List<String> all = new ArrayList<>(List.of(group));
+            if (group.equals("all")) {
+                groups().stream().filter(one -> depth(one) == 1).forEach(all::add);
+            }
+            Set<String> seen = new HashSet<>(all);
+            for (int i = 0; i < all.size(); i++) {
+                children.getOrDefault(all.get(i), Set.of()).stream()
+                        .filter(seen::add)
+                        .forEach(all::add);
+            }
+            return all.stream()
+                    .flatMap(one -> listed.getOrDefault(one, Set.of()).stream())
+                    .distinct()
+                    .toList();
+        });
+    }
+
+    /** Whether each name in the pattern of a play is that of a group or a host. */
+    boolean knowsAll(String pattern) {
+        return parts(pattern)
+                .map(part -> part.replaceAll("^[!&]|\\[.*]$", ""))
+                .allMatch(name -> name.matches("all|localhost") || has(name) || parents.containsKey(name));
+    }
+
+    private static Stream<String> parts(String pattern) {
+        return Stream.of(pattern.split("[\\s,:]+(?![^\\[]*])", -1)).filter(part -> !part.isEmpty());
     }
 
     /** Whether the pattern of a play, such as {@code servers:clients:!db}, has a host. */
     boolean matches(String pattern, String host) {
-        boolean matches = false;
-        for (String part : pattern.split("[\\s,:]+(?![^\\[]*])", -1)) {
-            Pattern name = Pattern.compile(
-                    Pattern.quote(part.replaceAll("^[!&]|\\[.*]$", "")).replace("*", "\\E.*\\Q"));
-            boolean isIn =
-                    Stream.concat(Stream.of(host), groupsOf(host).stream()).anyMatch(name.asMatchPredicate());
-            matches =
-                    part.startsWith("!") ? matches && !isIn : part.startsWith("&") ? matches && isIn : matches || isIn;
+        List<String> plain =
+                parts(pattern).filter(part -> part.matches("[^!&].*")).toList();
+        return (plain.isEmpty() || plain.stream().anyMatch(part -> names(part, host)))
+                && parts(pattern)
+                        .filter(part -> !plain.contains(part))
+                        .allMatch(part -> names(part.substring(1), host) == part.startsWith("&"));
+    }
+
+    private boolean names(String part, String host) {
+        Matcher slice = SLICE.matcher(part);
+        if (slice.matches() && !isAssumed) {
+            List<String> all = hostsOf(slice.group(1));
+            int from = Math.floorMod(Integer.parseInt(slice.group(2)), Math.max(1, all.size()));
+            int to = slice.group(3) == null
+                    ? from
+                    : slice.group(3).isEmpty() ? all.size() : Integer.parseInt(slice.group(3));
+            return all.indexOf(host) >= from && all.indexOf(host) <= to;
         }
-        return matches;
+        String name = slice.matches() ? slice.group(1) : part;
+        Pattern glob =
+                Pattern.compile(Pattern.quote(name).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"));
+        return Stream.concat(Stream.of(host), groupsOf(host).stream()).anyMatch(glob.asMatchPredicate());
     }
 }

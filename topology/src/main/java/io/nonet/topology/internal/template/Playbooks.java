@@ -1,22 +1,33 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentText;
+import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.AgentText.Use;
+import io.nonet.topology.internal.Hole;
 import io.nonet.topology.internal.Remarks;
+import io.nonet.topology.internal.Remarks.Obstacle;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the playbooks and the inventory of a repository, and from them the files that each host gets. */
 final class Playbooks {
     /** The user chooses among several inventories by this variable of Ansible's. */
     private static final String CHOICE = "inventory_file";
+
+    private static final String PLAYBOOK = "playbook";
 
     private static final String INVENTORY =
             "(?i)(?!(.*/)?(roles|group_vars|host_vars|templates|files)/)(.*/)?(inventor[^/]*/([^/]*/)?[^/]*|[^/]*(hosts|inventory)[^/]*|[^/]*\\.ini|prod(uction)?|staging)";
@@ -36,10 +47,29 @@ final class Playbooks {
         this.given = given;
         this.remarks = remarks;
         this.playbooks = folder.below("", "(?!(.*/)?roles/).*\\.ya?ml").stream()
-                .filter(path -> folder.text(path).contains("hosts:"))
+                .filter(path -> folder.text(path).contains("hosts:")
+                        || folder.text(path).contains("import_playbook:"))
                 .filter(path -> folder.yaml(path).isArray()
-                        && Values.items(folder.yaml(path)).stream().anyMatch(play -> play.has("hosts")))
+                        && Values.items(folder.yaml(path)).stream()
+                                .anyMatch(play ->
+                                        play.has("hosts") || imported(play).isPresent()))
                 .toList();
+    }
+
+    /** The playbook that an entry of another one imports. */
+    static Optional<String> imported(JsonNode entry) {
+        return entry.properties().stream()
+                .filter(key -> Task.shortName(key.getKey()).matches("import_playbook|include"))
+                .map(key -> key.getValue().asText())
+                .findFirst();
+    }
+
+    /** What the playbooks do with one inventory, and what there is to say if that is the user's. */
+    private record Reading(List<AgentText> texts, List<Runnable> remarks) {
+        List<AgentText> taken() {
+            remarks.forEach(Runnable::run);
+            return texts;
+        }
     }
 
     /** The files that may be agents', as the playbooks install them. None if no playbook installs an agent's file. */
@@ -47,43 +77,93 @@ final class Playbooks {
         if (playbooks.isEmpty()) {
             return List.of();
         }
-        List<String> inventories = inventories();
-        List<List<AgentText>> readings = new ArrayList<>();
-        List<String> usable = new ArrayList<>();
-        for (String inventory : inventories) {
-            List<AgentText> texts = installedWith(Inventory.read(folder, files(inventory)), inventory);
-            if (hasAgents(texts)) {
-                readings.add(texts);
-                usable.add(inventory);
-            }
+        Map<String, Reading> readings = new LinkedHashMap<>();
+        for (String inventory : inventories()) {
+            readings.put(inventory, read(Inventory.read(folder, files(inventory)), inventory));
         }
+        List<String> usable = readings.keySet().stream()
+                .filter(inventory -> hasAgents(readings.get(inventory).texts))
+                .toList();
         if (usable.size() > 1) {
-            usable.forEach(inventory ->
-                    remarks.refuse(Remarks.Obstacle.INVENTORIES, "--like-var " + CHOICE + "=" + inventory));
+            usable.forEach(inventory -> choose(CHOICE, inventory));
         }
-        if (!readings.isEmpty()) {
-            return readings.get(0);
+        List<AgentText> texts = usable.isEmpty()
+                ? withoutInventory()
+                : readings.get(usable.get(0)).taken();
+        if (!texts.isEmpty()) {
+            folder.unreadable.forEach(file -> remarks.refuse(Obstacle.UNFOLLOWED, file + ": it is not YAML"));
+            refuseOtherRules();
         }
+        return texts;
+    }
+
+    private List<AgentText> withoutInventory() {
         List<String> withVariables = folder.below("", "(.*/)?group_vars/.*").stream()
                 .map(path -> path.substring(0, path.indexOf("group_vars/")))
                 .distinct()
                 .filter(one -> chosen().map(one::startsWith).orElse(true))
                 .filter(one -> playbooks.stream().noneMatch(playbook -> playbook.startsWith(one)))
                 .toList();
+        if (chosen().isPresent() && withVariables.isEmpty()) {
+            throw new TopologyException(
+                    CHOICE, "an inventory in this folder whose hosts get files of agents", chosen().get());
+        }
         Inventory assumed = Inventory.assumed(namedGroups());
-        List<AgentText> texts = installedWith(assumed, withVariables.isEmpty() ? "" : withVariables.get(0));
+        Reading reading = read(assumed, withVariables.isEmpty() ? "" : withVariables.get(0));
+        List<AgentText> texts = reading.taken();
         // Without a server, the missing inventory is what gives hosts their roles.
         if (texts.stream().noneMatch(text -> SERVER.matcher(text.text()).find())) {
             return List.of();
         }
         if (withVariables.size() > 1) {
-            withVariables.forEach(
-                    one -> remarks.refuse(Remarks.Obstacle.INVENTORIES, "--like-var " + CHOICE + "=" + one));
+            withVariables.forEach(one -> choose(CHOICE, one));
         }
         if (assumed.hosts().size() > 1) {
             remarks.assume("other machines for each group of the playbooks, since there is no inventory");
         }
         return texts;
+    }
+
+    private void choose(String variable, String value) {
+        remarks.refuse(
+                variable.equals(CHOICE) ? Obstacle.INVENTORIES : Obstacle.PLAYBOOKS,
+                "--like-var " + variable + "=" + value);
+    }
+
+    /** These settings of Ansible change what its variables and templates mean. */
+    private void refuseOtherRules() {
+        for (String file : folder.below("", "(.*/)?ansible\\.cfg")) {
+            Line.of(folder.text(file)).stream()
+                    .filter(
+                            line -> line.text()
+                                    .matches(
+                                            "(?i)(hash_behaviour\\s*+[=:]\\s*+merge|private_role_vars\\s*+[=:]\\s*+(true|yes)|precedence\\s*+[=:]).*"))
+                    .forEach(line -> remarks.refuse(
+                            Obstacle.UNFOLLOWED, file + ":" + line.number() + ": it changes how variables are merged"));
+        }
+    }
+
+    /** Those that the user has named, or else each that no other one imports. A list of several is run as one. */
+    private List<List<String>> starts() {
+        JsonNode named = given.of(List.of()).get(PLAYBOOK);
+        if (named != null) {
+            List<String> files = Stream.of(named.asText().split(",", -1))
+                    .map(name -> Folder.resolve("", name))
+                    .toList();
+            if (!playbooks.containsAll(files)) {
+                throw new TopologyException(PLAYBOOK, "one or more of " + String.join(",", playbooks), named.asText());
+            }
+            return List.of(files);
+        }
+        Set<String> imports = playbooks.stream()
+                .flatMap(file -> Values.items(folder.yaml(file)).stream()
+                        .flatMap(entry -> imported(entry).stream())
+                        .map(name -> Folder.resolve(Folder.of(file), name)))
+                .collect(Collectors.toSet());
+        return playbooks.stream()
+                .filter(file -> !imports.contains(file))
+                .map(List::of)
+                .toList();
     }
 
     private static boolean hasAgents(List<AgentText> texts) {
@@ -152,25 +232,62 @@ final class Playbooks {
         return new TreeSet<>(groups);
     }
 
-    private List<AgentText> installedWith(Inventory inventory, String place) {
+    private Reading read(Inventory inventory, String place) {
         List<String> ownKinds = given.kinds().stream()
-                .filter(kind ->
-                        !inventory.groups().contains(kind) && !inventory.hosts().contains(kind))
+                .filter(kind -> !inventory.groups().contains(kind) && !inventory.has(kind))
                 .toList();
         HostVariables variables = new HostVariables(folder, inventory, Folder.of(place));
-        List<AgentText> texts = new ArrayList<>();
+        Reading reading = new Reading(new ArrayList<>(), new ArrayList<>());
+        List<List<String>> starts = starts();
         for (String host : inventory.hosts()) {
             for (String kind : ownKinds.isEmpty() ? List.of("") : ownKinds) {
                 Map<String, JsonNode> values =
                         given.of(Stream.concat(inventory.groupsOf(host).stream(), Stream.of(host, kind))
                                 .toList());
-                HostRun run = new HostRun(folder, variables, host, values);
-                playbooks.forEach(run::playbook);
-                texts.addAll(run.installed(
-                        kind.isEmpty() ? host : host + "-" + kind,
-                        inventory.isAssumed() || !kind.isEmpty() ? AgentText.Use.INSTALLED : AgentText.Use.ON_HOST));
+                Map<String, HostFiles> runs = new LinkedHashMap<>();
+                for (List<String> start : starts) {
+                    HostFiles files = new HostFiles(folder);
+                    start.forEach(new HostRun(folder, variables, host, values, files)::playbook);
+                    runs.put(String.join(",", start), files);
+                }
+                Use use = inventory.isAssumed() || !kind.isEmpty() ? Use.INSTALLED : Use.ON_HOST;
+                String name = kind.isEmpty() ? host : host + "-" + kind;
+                together(runs, reading.remarks)
+                        .forEach(text -> reading.texts.add(
+                                new AgentText(text.file(), text.path(), name, use, text.lines(), text.unset())));
             }
         }
+        return reading;
+    }
+
+    /** Nothing tells which playbooks are run, or in which order. So the user has to choose if two of them disagree about an agent's file. */
+    private List<AgentText> together(Map<String, HostFiles> runs, List<Runnable> later) {
+        Map<String, List<AgentText>> byPath = new TreeMap<>();
+        Map<String, String> writers = new HashMap<>();
+        runs.forEach((playbook, files) -> files.installed().stream()
+                .collect(Collectors.groupingBy(AgentText::path))
+                .forEach((path, own) -> {
+                    List<AgentText> other = byPath.putIfAbsent(path, own);
+                    String first = writers.computeIfAbsent(path, any -> playbook);
+                    if (other != null
+                            && (hasAgents(own) || hasAgents(other))
+                            && !shown(own).equals(shown(other))) {
+                        later.add(() -> Stream.of(first, playbook).forEach(one -> choose(PLAYBOOK, one)));
+                    }
+                }));
+        List<AgentText> texts = byPath.values().stream().flatMap(List::stream).toList();
+        runs.forEach((playbook, files) -> {
+            writers.forEach((path, first) -> {
+                if (!first.equals(playbook) && files.editsOneOf(byPath.get(path)) && hasAgents(byPath.get(path))) {
+                    later.add(() -> Stream.of(first, first + "," + playbook).forEach(one -> choose(PLAYBOOK, one)));
+                }
+            });
+            later.add(() -> files.tell(remarks, texts));
+        });
         return texts;
+    }
+
+    private static List<String> shown(List<AgentText> texts) {
+        return texts.stream().map(text -> Hole.shown(text.text())).toList();
     }
 }

@@ -34,13 +34,27 @@ final class Scope {
     final Source source;
     private final Map<String, JsonNode> given;
     private final Set<String> reading = new HashSet<>();
-    private long steps;
-    private int depth;
+    private final Work work;
+
+    private static final class Work {
+        long steps;
+        int depth;
+    }
 
     /** @param given by the user, so they win */
     Scope(Map<String, JsonNode> given, Source source) {
+        this(given, source, new Work());
+    }
+
+    private Scope(Map<String, JsonNode> given, Source source, Work work) {
         this.given = given;
         this.source = source;
+        this.work = work;
+    }
+
+    /** The scope of another host or module. Its work counts as that of this one. */
+    Scope reading(Source other) {
+        return new Scope(given, other, work);
     }
 
     JsonNode get(String name) {
@@ -55,11 +69,21 @@ final class Scope {
         if (!reading.add(name)) {
             return Optional.of(Values.text(Hole.of(name)));
         }
+        // The value of a variable does not see those of the template that uses it.
+        Map<String, JsonNode> hidden = new HashMap<>(own);
+        own.clear();
         try {
             return source.find(name, this).map(value -> named(value, name));
         } finally {
+            own.clear();
+            own.putAll(hidden);
             reading.remove(name);
         }
+    }
+
+    /** The user's value of a name. */
+    Optional<JsonNode> given(String name) {
+        return Optional.ofNullable(given.get(name));
     }
 
     /** Sets a variable of a script, unless the user has given it. */
@@ -70,22 +94,25 @@ final class Scope {
     /** The user can fill a hole that has no name by setting the variable that has it. */
     private static JsonNode named(JsonNode value, String name) {
         return Values.isUnknown(value) && Hole.namesIn(value.asText()).contains("")
-                ? Values.text(Hole.of(name))
+                ? Values.text(
+                        Values.isUndefined(value)
+                                ? Hole.undefined(name)
+                                : Hole.mayBeUndefined(value.asText()) ? Hole.doubtful(name) : Hole.of(name))
                 : value;
     }
 
     /** Whether there is time for so many more steps. */
     boolean allows(long more) {
-        steps += more;
-        return steps < MOST_STEPS;
+        work.steps += more;
+        return work.steps < MOST_STEPS;
     }
 
     /** Whether one more level of nesting is allowed. Call {@link #leave} in either case. */
     boolean enter() {
-        return ++depth < DEEPEST && allows(1);
+        return ++work.depth < DEEPEST && allows(1);
     }
 
     void leave() {
-        depth--;
+        work.depth--;
     }
 }

@@ -5,7 +5,6 @@ import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.Hole;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +25,14 @@ final class Script {
             "(?:(?:export|local|readonly|declare)\\s++(?:-\\w\\s++)?)?([A-Za-z_]\\w*+)=(\"[^\"]*+\"|'[^']*+'|\\S*+)(.*)");
     private static final Pattern BEGINNING =
             Pattern.compile("\\s*+(\\{.*|\"?[\\w.-]++\"?\\s*+(\\{|\"[^\"]*+\"\\s*+\\{|=\\s|=\"|=true|=false).*)");
+    /** The programs that make up the text of a file, or fetch it. */
+    private static final Pattern MAKER =
+            Pattern.compile("(?<![\\w./-])(sed|perl|g?awk|jq|yq|printf|grep|tr|patch|ed|hcledit"
+                    + "|crudini|python[\\d.]*+|ruby|curl|wget|aws|gsutil|consul-template|gomplate)\\s");
+    /** A task of Ansible that no playbook leads to. */
+    private static final Pattern MODULE =
+            Pattern.compile("(?:- )?(?:\\w++\\.\\w++\\.)?(lineinfile|blockinfile|replace|ini_file|assemble):.*");
+
     private static final int LONGEST_LINE = 4000;
 
     /**
@@ -38,21 +45,29 @@ final class Script {
     private final List<Line> lines;
     private final Scope scope;
     private final ShellWords words;
+    private final String file;
+    private final List<Edit> edits;
     private final ShellConditions conditions;
     private final List<Written> files = new ArrayList<>();
     private final Map<String, Written> ofMachine = new HashMap<>();
     private int machine;
 
-    private Script(List<Line> lines, Scope scope, ShellWords words) {
+    private Script(String file, List<Line> lines, Scope scope, ShellWords words, List<Edit> edits) {
+        this.file = file;
+        this.edits = edits;
         this.lines = lines;
         this.scope = scope;
         this.words = words;
         this.conditions = new ShellConditions(scope);
     }
 
-    /** Those that may be an agent's, with the script's variables filled in. */
-    static List<Written> files(List<Line> lines, Scope scope, ShellWords words) {
-        Script script = new Script(lines, scope, words);
+    /**
+     * Those that may be an agent's, with the script's variables filled in.
+     *
+     * @param edits gets what else the script writes
+     */
+    static List<Written> files(String file, List<Line> lines, Scope scope, ShellWords words, List<Edit> edits) {
+        Script script = new Script(file, lines, scope, words, edits);
         for (int at = 0; at < lines.size() && scope.allows(1); at++) {
             at = script.read(at);
         }
@@ -89,9 +104,37 @@ final class Script {
         }
         if (!conditions.isSkipped()) {
             assign(line, lines.get(at));
-            words.learn(line, text -> ShellWords.expand(text, scope));
+            return command(at, line);
         }
         return at;
+    }
+
+    /** A script that only copies a file, or fills in its placeholders, leaves it as it is found. */
+    private int command(int first, String line) {
+        StringBuilder whole = new StringBuilder(line);
+        int last = first;
+        Matcher module = MODULE.matcher(line);
+        while (last + 1 < lines.size()
+                && last - first < 100
+                && (lines.get(last).text().endsWith("\\")
+                        || (module.matches() && indent(last + 1) > indent(first) + 1))) {
+            whole.append(' ').append(lines.get(++last).text().strip());
+        }
+        String command = whole.toString().replace("\\ ", " ");
+        Matcher tool = MAKER.matcher(command);
+        String place = file + ":" + lines.get(first).number();
+        if (module.matches()) {
+            ShellEdits.words(command).forEach(word -> edits.add(new Edit(place, module.group(1), word)));
+            return first;
+        }
+        boolean onlyFillsIn = words.learn(command, text -> ShellWords.expand(text, scope));
+        while (tool.find()) {
+            if (!tool.group(1).equals("sed") || !onlyFillsIn) {
+                ShellEdits.targets(ShellWords.expand(command, scope))
+                        .forEach(target -> edits.add(new Edit(place, tool.group(1), target)));
+            }
+        }
+        return last;
     }
 
     private int indent(int at) {
@@ -187,14 +230,10 @@ final class Script {
             machine++;
             ofMachine.clear();
         }
-        Written file = ofMachine.computeIfAbsent(path, any -> {
+        Written written = ofMachine.computeIfAbsent(path, any -> {
             files.add(new Written(path, machine, new ArrayList<>()));
             return files.get(files.size() - 1);
         });
-        for (Line line : body) {
-            Set<String> all = new HashSet<>(unknown);
-            all.addAll(line.conditions());
-            file.lines().add(new Line(line.text(), line.number(), all));
-        }
+        written.lines().addAll(HostFiles.under(body, unknown));
     }
 }

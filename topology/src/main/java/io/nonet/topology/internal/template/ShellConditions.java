@@ -84,11 +84,11 @@ final class ShellConditions {
             return test.group(1).equals("-z") ? Values.not(word(test.group(2))) : word(test.group(2));
         }
         if (test.matches()) {
-            return Operators.apply(
+            return Python.apply(
                     test.group(4).matches("!=|-ne") ? "!=" : "==", word(test.group(3)), word(test.group(5)));
         }
         if (word(code).asText().matches("true|false")) {
-            return YamlValues.plain(word(code).asText());
+            return Values.truth(Boolean.parseBoolean(word(code).asText()));
         }
         boolean isOfValues = code.contains("$")
                 && !code.matches(".*\\s-[defsx]\\s.*")

@@ -23,8 +23,12 @@ final class ShellWords {
             "@@(\\w++)@@|%%(\\w++)%%|(?<![A-Za-z\\d])__([A-Z][A-Z\\d_]{0,60})__|@([A-Z][A-Z\\d_]++)@|(?<!<)<([A-Za-z][\\w -]{0,60}+)>|(?<=[\"\\[=] ?)\\{([A-Za-z][\\w-]*+)}");
     private static final Pattern CAPITALS =
             Pattern.compile("(\\w++)(\"?\\s*+[=:]\\s*+\\[?\\s*+)(\"?)([A-Z][A-Z\\d_]{1,60}+)(?![\\w.+/=-])\\3");
+    /** One in small letters is a placeholder only as a value. */
+    private static final Pattern WORD = Pattern.compile(
+            "(?<![\\p{L}\\d_])([A-Z][A-Z\\d_]*+(?!\\p{L})|(?<=[=:\\[,][\\s\"]{0,3})[a-z]++_\\w++(?!\"?\\s*+[=:]))");
+
     private static final Pattern SUBSTITUTION =
-            Pattern.compile("(?<![\\w/])s([/|@#,~])([^/|@#,~\\s]++)\\1(.{0,300}?)\\1g?(?=[\"';\\s]|$)");
+            Pattern.compile("(?<![\\w/])s([/|@#,~])((?:(?!\\1).){1,200}+)\\1(.{0,300}?)\\1g?(?=[\"';\\s]|$)");
 
     /** What {@code sed} replaces in any script. A hole stands for a replacement that is unknown, or is not always the same. */
     private final Map<String, String> replaced = new HashMap<>();
@@ -62,20 +66,31 @@ final class ShellWords {
         return "";
     }
 
-    /** Notes the words that a line of a script replaces. An ordinary word, such as {@code INFO}, is no placeholder. */
-    void learn(String line, UnaryOperator<String> expand) {
-        SUBSTITUTION
-                .matcher(line)
-                .results()
-                .filter(found -> found.group(2).matches("(?=.{6}|.*_)[A-Z][A-Z\\d_]*+"))
-                .forEach(found -> {
-                    String value = expand.apply(found.group(3)).replace("\\\"", "\"");
-                    String hole = Hole.of(found.group(2));
-                    replaced.merge(
-                            found.group(2),
-                            Hole.isIn(value) ? hole : value,
-                            (one, other) -> one.equals(other) ? one : hole);
-                });
+    /**
+     * Notes the words that a command replaces. An ordinary word, such as {@code INFO}, is no placeholder.
+     *
+     * @return whether it replaces something, and only placeholders and addresses
+     */
+    boolean learn(String command, UnaryOperator<String> expand) {
+        List<MatchResult> all = SUBSTITUTION.matcher(command).results().toList();
+        boolean areHarmless = !all.isEmpty()
+                && !SUBSTITUTION.matcher(command).replaceAll("").matches("(?s).*[/$\\d]\\s?[adic](\\\\|[\"'\\s;]).*");
+        for (MatchResult found : all) {
+            String word = found.group(2);
+            String value = expand.apply(found.group(3)).replace("\\\"", "\"");
+            if (word.matches("(?=.{6}|.*_)[A-Z][A-Z\\d_]*+")
+                    || (word.matches("[A-Z]{2}[A-Z\\d]*+|[a-z]++_\\w++") && !value.equals(found.group(3)))
+                    || (word.matches("[a-z]++_\\w++") && value.matches("\\d++|true|false|.*\\W.*"))) {
+                String hole = Hole.of(word);
+                replaced.merge(word, Hole.isIn(value) ? hole : value, (one, other) -> one.equals(other) ? one : hole);
+            } else {
+                String bare = word.replaceAll("[\\\\\"]", "");
+                areHarmless &= bare.matches("\\d++(\\.\\d++){3}|\\$\\{?\\w++}?|\\{+[\\w .-]++}+")
+                        || Hole.isAllOf(bare)
+                        || MARKED.matcher(bare).matches();
+            }
+        }
+        return areHarmless;
     }
 
     /** The lines of an agent's file with all of them filled in. */
@@ -89,8 +104,7 @@ final class ShellWords {
         String text = MARKED.matcher(line)
                 .replaceAll(found -> value(first(found, 1, 2, 3, 4, 5, 6).replace(' ', '_'), scope));
         if (!replaced.isEmpty()) {
-            text = Pattern.compile("(?<![\\p{L}\\d_])[A-Z][A-Z\\d_]*+(?!\\p{L})")
-                    .matcher(text)
+            text = WORD.matcher(text)
                     .replaceAll(
                             found -> replaced.containsKey(found.group()) ? value(found.group(), scope) : found.group());
         }

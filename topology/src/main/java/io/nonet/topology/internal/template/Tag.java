@@ -30,14 +30,18 @@ record Tag(Kind kind, String code, int start) {
         END,
         SET,
         INCLUDE,
+        /** The value of a plain name in Go or Ruby. */
+        NAME,
         /** It prints nothing. */
-        OTHER
+        OTHER,
+        /** Nonet does not know what it prints. */
+        UNKNOWN
     }
 
     /** All of a template. What is never closed is text. */
     static List<Tag> in(String text, Language language) {
         List<Tag> tags = new ArrayList<>();
-        Matcher openings = (language == Language.JINJA ? OF_JINJA : OF_TERRAFORM).matcher(text);
+        Matcher openings = (language == Language.TERRAFORM ? OF_TERRAFORM : OF_JINJA).matcher(text);
         int done = 0;
         for (int at = 0; at < text.length() && openings.find(at); at = Math.max(done, openings.end())) {
             String opening = openings.group();
@@ -54,22 +58,38 @@ record Tag(Kind kind, String code, int start) {
             }
             String code = text.substring(openings.end(), stop);
             String before = text.substring(done, start);
-            tags.add(new Tag(Kind.TEXT, code.matches("(?s)[-~].*") ? before.stripTrailing() : before, done));
+            boolean isTerraform = language == Language.TERRAFORM;
+            String strip = isTerraform ? "~" : "-";
+            // Terraform strips no more than one line.
+            String stripped = isTerraform ? before.replaceFirst("[ \\t\\r]*+\\n?\\z", "") : before.stripTrailing();
+            tags.add(new Tag(Kind.TEXT, code.startsWith(strip) ? stripped : before, done));
             done = stop + closing.length();
-            while (code.matches("(?s).*[-~]") && done < text.length() && Character.isWhitespace(text.charAt(done))) {
-                done++;
+            if (code.endsWith(strip)) {
+                done = skipBlanks(text, done, isTerraform);
+            } else if (language == Language.ANSIBLE && !opening.equals("{{") && !code.endsWith("+")) {
+                done += text.startsWith("\n", done) ? 1 : 0;
             }
-            code = code.replaceAll("^[-+~]|[-+~]$", "").strip();
+            code = code.replaceAll(isTerraform ? "^~|~$" : "^[-+]|[-+]$", "").strip();
             Matcher raw = END_OF_RAW.matcher(text);
             if (opening.equals("{%") && code.equals("raw") && raw.find(done)) {
                 tags.add(new Tag(Kind.TEXT, text.substring(done, raw.start()), done));
-                done = raw.end();
+                done = raw.end() + (language == Language.ANSIBLE && text.startsWith("\n", raw.end()) ? 1 : 0);
             } else if (!opening.equals("{#")) {
                 tags.add(of(opening, code, start));
             }
         }
         tags.add(new Tag(Kind.TEXT, text.substring(done), done));
         return tags;
+    }
+
+    private static int skipBlanks(String text, int from, boolean endsWithLine) {
+        int at = from;
+        while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
+            if (text.charAt(at++) == '\n' && endsWithLine) {
+                break;
+            }
+        }
+        return at;
     }
 
     private static String closing(String opening) {
@@ -92,7 +112,7 @@ record Tag(Kind kind, String code, int start) {
                 return from + at;
             } else if (next == '\\') {
                 at++;
-            } else if (next == '"' || (next == '\'' && language == Language.JINJA)) {
+            } else if (next == '"' || (next == '\'' && language != Language.TERRAFORM)) {
                 at = Expression.endOfString(near, at, language);
             } else if (next == '{' || next == '}') {
                 braces += next == '{' ? 1 : -1;
@@ -110,19 +130,23 @@ record Tag(Kind kind, String code, int start) {
             case "{{" ->
                 first.matches("if|else|else if|range|with|end") && rest.matches("(?s)([.$(\\w].*)?")
                         ? new Tag(kindOf(first), withoutSign(rest), start)
-                        : new Tag(Kind.VALUE, withoutSign(code), start);
+                        : new Tag(code.startsWith(".") ? Kind.NAME : Kind.VALUE, withoutSign(code), start);
             case "<%" -> {
                 if (code.startsWith("=")) {
-                    yield new Tag(Kind.VALUE, withoutSign(code.substring(1).strip()), start);
+                    yield new Tag(Kind.NAME, withoutSign(code.substring(1).strip()), start);
                 }
                 yield code.matches("(?s)unless .*|.*\\bdo\\s*(\\|.*\\|)?")
                         ? new Tag(Kind.IF, "", start)
                         : new Tag(kindOf(first), withoutSign(rest), start);
             }
             default -> {
-                boolean isSilent = first.matches("macro|call") || (first.equals("set") && !rest.contains("="));
-                boolean isPlain = first.matches("(end)?(block|with|autoescape|filter)");
-                yield new Tag(isSilent ? Kind.SILENT : isPlain ? Kind.OTHER : kindOf(first), rest, start);
+                boolean isSilent = first.equals("macro") || (first.equals("set") && !rest.contains("="));
+                if (first.matches("(end)?(block|autoescape)|do|import|from")) {
+                    yield new Tag(Kind.OTHER, rest, start);
+                }
+                boolean isUnknown =
+                        first.matches("(end)?(with|filter|call)|range") || (kindOf(first) == Kind.OTHER && !isSilent);
+                yield new Tag(isUnknown ? Kind.UNKNOWN : isSilent ? Kind.SILENT : kindOf(first), rest, start);
             }
         };
     }

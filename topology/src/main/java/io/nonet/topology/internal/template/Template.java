@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Fills in a template. Where a condition is unknown, it keeps all branches, and marks their lines. */
 final class Template {
@@ -35,29 +36,75 @@ final class Template {
     }
 
     static List<Line> fill(List<Line> lines, Language language, Scope scope) {
+        String header = lines.isEmpty() ? "" : lines.get(0).text();
+        if (language == Language.ANSIBLE && header.startsWith("#jinja2:")) {
+            // Blanks before a line mean nothing to an agent.
+            if (!header.matches("#jinja2:(\\s*+[lt]\\w++_blocks\\s*+:\\s*+(True|False)\\s*+,?)*+\\s*+")) {
+                return List.of(lines.get(0).with(Hole.of("")));
+            }
+            boolean trims = !header.matches(".*trim_blocks\\s*+:\\s*+False.*");
+            return fill(lines.subList(1, lines.size()), trims ? language : Language.JINJA, scope);
+        }
         Template template = new Template(lines, language, scope);
         template.run(0, template.tags.size(), Set.of());
         return template.output.lines();
     }
 
-    /** A template that is the value of a variable. One that is only an expression keeps its type. */
-    static JsonNode value(String text, Language language, Scope scope) {
-        List<Tag> tags = Tag.in(text, language).stream()
-                .filter(tag -> tag.kind() != Kind.TEXT || !tag.code().isBlank())
-                .toList();
-        if (tags.stream().allMatch(tag -> tag.kind() == Kind.TEXT)) {
-            return Values.text(text);
-        }
-        if (tags.size() == 1 && tags.get(0).kind() == Kind.VALUE) {
-            return Expression.compute(tags.get(0).code(), language, scope);
-        }
-        List<Line> lines = fill(Line.of(text), language, scope);
+    /** All that a template prints. */
+    static JsonNode text(String template, Language language, Scope scope) {
+        Map<String, JsonNode> before = new HashMap<>(scope.own);
+        List<Line> lines = fill(Line.of(template), language, scope);
+        restore(scope, before);
         List<String> conditions = lines.stream()
                 .flatMap(line -> line.conditions().stream())
                 .distinct()
                 .toList();
-        String filled = conditions.isEmpty() ? Line.join(lines).strip() : Hole.of(conditions);
-        return filled.matches("(?i)true|false") ? Values.truth(Boolean.parseBoolean(filled)) : Values.text(filled);
+        return Values.text(
+                conditions.isEmpty()
+                        ? Line.join(lines) + (template.endsWith("\n") ? "\n" : "")
+                        : conditions.stream().map(Hole::doubtful).collect(Collectors.joining()));
+    }
+
+    /** A template that is the value of a variable. In Terraform one that is only an expression keeps its type. */
+    static JsonNode value(String text, Language language, Scope scope) {
+        List<Tag> tags = Tag.in(text, language).stream()
+                .filter(tag -> tag.kind() != Kind.TEXT || !tag.code().isEmpty())
+                .toList();
+        if (tags.size() == 1 && tags.get(0).code().equals(text)) {
+            return Values.text(text);
+        }
+        boolean isExpression = tags.size() == 1 && tags.get(0).kind() == Kind.VALUE;
+        JsonNode value =
+                isExpression ? Expression.compute(tags.get(0).code(), language, scope) : text(text, language, scope);
+        return language == Language.TERRAFORM
+                ? value
+                : inAnyVersion(value, isExpression ? tags.get(0).code() : "");
+    }
+
+    /**
+     * Before 2.19, Ansible prints a variable's value, and reads lists, maps and truth values back from that. Later it keeps the type.
+     *
+     * @param code empty unless the value is one expression
+     */
+    private static JsonNode inAnyVersion(JsonNode value, String code) {
+        if (value.isNull()) {
+            return Values.unknown();
+        }
+        if (value.isNumber()) {
+            return code.matches("\\w++") && !code.matches("\\d++") ? value : new Values.Loose(Python.str(value));
+        }
+        if (!Python.isText(value) || code.matches("(?s).*\\|\\s*+(string|to_json|to_nice_json)")) {
+            return value;
+        }
+        if (value.asText().matches("True|False")) {
+            return new Values.Loose(value.asText());
+        }
+        return value.asText().matches("(?s)(\\[|\\{(?!\\{)).*") ? Values.unknown(value) : value;
+    }
+
+    private static void restore(Scope scope, Map<String, JsonNode> own) {
+        scope.own.clear();
+        scope.own.putAll(own);
     }
 
     private void run(int from, int to, Set<String> conditions) {
@@ -71,7 +118,8 @@ final class Template {
             List<Integer> parts = tag.opens() ? parts(at, to) : List.of(at);
             switch (tag.kind()) {
                 case TEXT -> output.text(tag, conditions);
-                case VALUE -> value(tag, conditions);
+                case VALUE, NAME -> value(tag, conditions);
+                case UNKNOWN -> output.value("\n" + Hole.of("") + "\n", tag, conditions);
                 case IF -> choose(parts, conditions);
                 case FOR -> loop(parts, conditions);
                 case INCLUDE -> include(tag, conditions);
@@ -103,9 +151,13 @@ final class Template {
             return;
         }
         JsonNode value = compute(tag.code());
-        String text = print(value);
-        if (value.isBoolean() && language == Language.JINJA && output.isInString()) {
-            text = value.asBoolean() ? "True" : "False";
+        String text;
+        if (language == Language.TERRAFORM) {
+            text = TerraformValues.print(value).asText();
+        } else if (tag.kind() == Kind.NAME || (value.isNull() && language == Language.ANSIBLE)) {
+            text = print(value);
+        } else {
+            text = Python.str(value);
         }
         output.value(scope.allows(text.length() / 100) ? text : Hole.of(""), tag, conditions);
     }
@@ -114,13 +166,15 @@ final class Template {
         Set<String> conditions = new HashSet<>(outer);
         for (int i = 0; i + 1 < parts.size(); i++) {
             Tag branch = tags.get(parts.get(i));
-            JsonNode condition = branch.kind() == Kind.ELSE ? Values.truth(true) : compute(branch.code());
+            JsonNode condition = branch.kind() == Kind.ELSE
+                    ? Values.truth(true)
+                    : Expression.condition(branch.code(), language, scope);
             Optional<Boolean> holds = Values.holds(condition);
             if (holds.isEmpty() && becomesHole(parts, condition, outer)) {
                 return;
             }
             if (holds.isEmpty()) {
-                conditions.addAll(Hole.namesIn(condition.asText()));
+                conditions.addAll(Hole.namesIn(Values.unknown(condition).asText()));
             }
             if (holds.orElse(true)) {
                 run(parts.get(i) + 1, parts.get(i + 1), Set.copyOf(conditions));
@@ -148,58 +202,88 @@ final class Template {
         Matcher loop = LOOP.matcher(code);
         boolean isUsual = loop.matches();
         JsonNode all = isUsual ? compute(loop.group(3)) : Values.unknown(compute(code));
-        boolean isKnown = all.isContainerNode() || all.isNull();
-        if (!isKnown && becomesHole(parts, all, outer)) {
+        if (!all.isContainerNode() && becomesHole(parts, all, outer)) {
             return;
         }
-        List<JsonNode> items = isKnown ? Values.items(all) : List.of(Values.unknown(all));
         Map<String, JsonNode> before = new HashMap<>(scope.own);
-        for (int i = 0; i < items.size() && scope.allows(1); i++) {
-            JsonNode key = all.isObject() ? Values.keys(all).get(i) : isKnown ? Values.number(i) : items.get(i);
-            JsonNode isThere = isKnown ? Values.truth(true) : items.get(i);
-            if (isUsual) {
-                bind(
-                        loop,
-                        all.isObject() || language == Language.TERRAFORM ? Optional.of(key) : Optional.empty(),
-                        items.get(i));
-                isThere = isKnown && loop.group(4) != null ? compute(loop.group(4)) : isThere;
-            }
-            scope.own.put(
-                    "loop",
-                    Values.map()
-                            .put("index", i + 1)
-                            .put("index0", i)
-                            .put("first", i == 0)
-                            .put("last", i + 1 == items.size()));
-            Set<String> conditions = new HashSet<>(outer);
-            conditions.addAll(Hole.namesIn(isThere.asText()));
-            if (Values.holds(isThere).orElse(true)) {
-                run(parts.get(0) + 1, parts.get(1), conditions);
+        Set<String> conditions = new HashSet<>(outer);
+        List<Round> rounds = new ArrayList<>();
+        for (Round round : isUsual ? rounds(loop, all) : List.of(new Round(Map.of(), all))) {
+            scope.own.putAll(round.variables);
+            JsonNode isThere = isUsual && loop.group(4) != null && all.isContainerNode()
+                    ? Expression.condition(loop.group(4), language, scope)
+                    : round.isThere;
+            if (Values.holds(isThere).orElse(true) && scope.allows(1)) {
+                rounds.add(new Round(round.variables, isThere));
             }
         }
-        scope.own.keySet().retainAll(before.keySet());
-        before.computeIfPresent("loop", scope.own::put);
+        for (int i = 0; i < rounds.size() && scope.allows(1); i++) {
+            // What a round sets is gone after it.
+            restore(scope, before);
+            scope.own.putAll(rounds.get(i).variables);
+            if (language != Language.TERRAFORM) {
+                scope.own.put("loop", position(i, rounds.size()));
+            }
+            Set<String> own = new HashSet<>(outer);
+            if (Values.holds(rounds.get(i).isThere).isEmpty()) {
+                own.addAll(Hole.namesIn(Values.unknown(rounds.get(i).isThere).asText()));
+            }
+            conditions.addAll(own);
+            run(parts.get(0) + 1, parts.get(1), own);
+        }
+        restore(scope, before);
+        if (parts.size() > 2
+                && rounds.stream().allMatch(round -> Values.holds(round.isThere).isEmpty())) {
+            run(parts.get(1) + 1, parts.get(2), conditions);
+            restore(scope, before);
+        }
+    }
+
+    /** @param isThere unknown if the round may not take place */
+    private record Round(Map<String, JsonNode> variables, JsonNode isThere) {}
+
+    private static JsonNode position(int index, int length) {
+        return Values.map()
+                .put("index", index + 1)
+                .put("index0", index)
+                .put("revindex", length - index)
+                .put("length", length)
+                .put("first", index == 0)
+                .put("last", index + 1 == length);
     }
 
     /** Jinja goes through the keys of a map, and unpacks pairs. Terraform has the key or the index before the value. */
-    private void bind(Matcher loop, Optional<JsonNode> key, JsonNode item) {
-        if (loop.group(2) == null) {
-            scope.own.put(loop.group(1), language == Language.JINJA ? key.orElse(item) : item);
-        } else {
-            boolean isPair = key.isEmpty() && item.size() == 2 && item.isArray();
-            scope.own.put(loop.group(1), key.orElseGet(() -> isPair ? item.get(0) : Values.unknown(item)));
-            scope.own.put(loop.group(2), isPair ? item.get(1) : item);
+    private List<Round> rounds(Matcher loop, JsonNode given) {
+        boolean isTerraform = language == Language.TERRAFORM;
+        JsonNode all = isTerraform && given.isObject() ? TerraformValues.each(given, same -> same) : given;
+        List<JsonNode> items = all.isContainerNode() ? Values.items(all) : List.of(Values.unknown(all));
+        List<JsonNode> keys = Values.keys(all);
+        List<Round> rounds = new ArrayList<>();
+        for (int i = 0; i < items.size(); i++) {
+            JsonNode key = all.isObject() ? keys.get(i) : all.isArray() ? Values.number(i) : items.get(i);
+            JsonNode item = all.isObject() && !isTerraform ? key : items.get(i);
+            Map<String, JsonNode> variables = new HashMap<>(Map.of(loop.group(1), item));
+            if (loop.group(2) != null) {
+                boolean isPair = item.isArray() && item.size() == 2;
+                variables.put(loop.group(1), isTerraform ? key : isPair ? item.get(0) : Values.unknown(item));
+                variables.put(loop.group(2), isTerraform ? item : isPair ? item.get(1) : Values.unknown(item));
+            }
+            rounds.add(new Round(variables, all.isContainerNode() ? Values.truth(true) : item));
         }
+        return rounds;
     }
 
+    /** Jinja drops the last line feed of the other template. */
     private void include(Tag tag, Set<String> conditions) {
-        Optional<String> text = scope.source.template(
-                print(compute(tag.code().replaceFirst(" (ignore missing|with(out)? context).*", ""))));
-        for (Line line : fill(Line.of(text.orElse(Hole.of(""))), language, scope)) {
-            Set<String> all = new HashSet<>(conditions);
-            all.addAll(line.conditions());
-            output.value(line.text() + "\n", tag, all);
+        JsonNode name = compute(tag.code().replaceFirst("( ignore missing)?( with context)?$", ""));
+        Optional<String> text = scope.source.template(print(name));
+        Map<String, JsonNode> before = new HashMap<>(scope.own);
+        String lineFeed = "";
+        for (Line line : fill(Line.of(text.orElse(print(Values.unknown(name)) + "\n\n")), language, scope)) {
+            output.value(lineFeed + line.text(), tag, line.under(conditions).conditions());
+            lineFeed = "\n";
         }
+        restore(scope, before);
     }
 
     private void set(Tag tag, Set<String> conditions) {
@@ -209,9 +293,12 @@ final class Template {
         String[] sides = tag.code().split("=", 2);
         boolean isKnown = tag.kind() == Kind.SET && conditions.isEmpty() && sides.length == 2;
         // Of a namespace, the whole is unknown then.
-        String name = sides[0].strip().replaceFirst("(?s)\\W.*", "");
-        scope.own.put(
-                name, isKnown && name.equals(sides[0].strip()) ? compute(sides[1]) : Values.text(Hole.of(conditions)));
+        for (String target : sides[0].split(",", -1)) {
+            String name = target.strip().replaceFirst("(?s)\\W.*", "");
+            scope.own.put(
+                    name,
+                    isKnown && name.equals(sides[0].strip()) ? compute(sides[1]) : Values.text(Hole.of(conditions)));
+        }
     }
 
     /** A list that a template changes is unknown from then on. */

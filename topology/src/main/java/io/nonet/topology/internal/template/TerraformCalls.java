@@ -2,166 +2,122 @@ package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.HclText;
 import io.nonet.topology.internal.Hole;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** Finds where Terraform renders a template, and with which values: those of defaults, of {@code terraform.tfvars}, and of a module's callers. */
+/** Computes the values with which Terraform renders a template: those of defaults, of files of values, and of a module's callers. */
 final class TerraformCalls {
-    private static final Pattern CALL =
-            Pattern.compile("\\btemplatefile\\s*+\\(|\"template_file\"\\s++\"[\\w-]++\"\\s*+\\{");
-    private static final Pattern FILE = Pattern.compile("([\\w./-]++)\"[^\\w.]*+$");
-    private static final int DEEPEST = 4;
-    private static final int MOST_CALLERS = 10;
+    private static final Pattern HEREDOC = Pattern.compile("(?s)<<-?+(\\w++)\\R(.*\\n)\\s*+\\1");
+    private static final int DEEPEST = 6;
+    private static final int MOST_CALLERS = 26;
 
-    private final Folder folder;
-    /** The entries of each module's files, by its folder. */
-    private final Map<String, List<Map.Entry<String, String>>> modules = new LinkedHashMap<>();
-
-    private final Map<String, List<JsonNode>> calls = new HashMap<>();
+    private final TerraformModules modules;
 
     TerraformCalls(Folder folder) {
-        this.folder = folder;
-        List<String> files = folder.below("", ".*\\.tf");
-        files.forEach(file -> modules.computeIfAbsent(Folder.of(file), any -> new ArrayList<>())
-                .addAll(entries(code(file))));
-        files.forEach(this::read);
+        this.modules = new TerraformModules(folder);
     }
 
     /** The variables of each call of a template; none if nothing calls it. */
     List<JsonNode> of(String template) {
-        return calls.getOrDefault(template, List.of()).stream().distinct().toList();
+        return modules.usesOf(template).stream()
+                .flatMap(use -> sources(use.module()).stream().map(source -> variables(use, source)))
+                .distinct()
+                .toList();
     }
 
     /** What <code>${var.x}</code> means in a module's own text, for each of its callers. */
     List<Scope.Source> sources(String module) {
-        return sources(module, 0);
+        return sources(modules.in(module), 0);
     }
 
-    private String code(String file) {
-        return HclLexer.withoutComments(folder.text(file));
-    }
-
-    private void read(String file) {
-        String code = code(file);
-        for (Matcher call = CALL.matcher(code); call.find(); ) {
-            int end = HclLexer.find(code, call.end(), ")}");
-            String inner = code.substring(call.end(), end);
-            int comma = HclLexer.find(inner, 0, ",");
-            boolean isFunction = call.group().endsWith("(");
-            String path = isFunction
-                    ? inner.substring(0, comma)
-                    : value(entries(inner), "template").orElse("");
-            String variables = isFunction
-                    ? inner.substring(Math.min(comma + 1, inner.length())).replaceFirst(",\\s*+$", "")
-                    : value(entries(inner), "vars").orElse("{}");
-            template(path, Folder.of(file)).ifPresent(template -> sources(Folder.of(file))
-                    .forEach(source -> calls.computeIfAbsent(template, any -> new ArrayList<>())
-                            .add(variables(variables.strip(), source))));
-        }
-    }
-
-    private Optional<String> template(String code, String module) {
-        Matcher end = FILE.matcher(code.substring(Math.max(0, code.length() - 300)));
-        return end.find()
-                ? folder.find(end.group(1).replaceFirst("^/", ""), Folder.above(module).stream())
-                : Optional.empty();
-    }
-
-    /** One by one, so that one which is not understood leaves the others known. */
-    private static JsonNode variables(String code, Scope.Source source) {
-        if (!code.startsWith("{")) {
-            return compute(code, new Scope(Map.of(), source));
-        }
+    /** They are computed one by one, so that one which is not understood leaves the others known. */
+    private static JsonNode variables(TemplateUse use, Scope.Source source) {
+        JsonNode all = compute(use.values(), new Scope(Map.of(), source));
         ObjectNode values = Values.map();
-        entries(code.substring(1)).forEach(entry -> {
-            JsonNode value = compute(entry.getValue(), new Scope(Map.of(), source));
+        all.properties().forEach(entry -> {
+            JsonNode value = use.hasOnlyTexts() ? TerraformValues.print(entry.getValue()) : entry.getValue();
             // The user knows the template's name for it.
             values.set(entry.getKey(), Values.isUnknown(value) ? Values.text(Hole.of(entry.getKey())) : value);
         });
         return values;
     }
 
-    private List<Scope.Source> sources(String module, int depth) {
+    private List<Scope.Source> sources(TerraformModule module, int depth) {
         List<Scope.Source> sources = new ArrayList<>();
-        modules.forEach((caller, entries) -> entries.stream()
-                .filter(entry -> depth < DEEPEST && entry.getKey().startsWith("module "))
-                .map(entry -> entries(entry.getValue().substring(1)))
-                .filter(arguments -> value(arguments, "source")
-                        .filter(path -> path.startsWith("\".")
-                                && Folder.resolveFolder(caller, path.replace("\"", ""))
-                                        .equals(module))
-                        .isPresent())
-                .limit(MOST_CALLERS)
-                .forEach(arguments ->
-                        sources(caller, depth + 1).forEach(outer -> sources.add(source(module, arguments, outer)))));
-        if (sources.isEmpty()) {
-            String values = folder.below(module, "terraform\\.tfvars|[^/]*\\.auto\\.tfvars").stream()
-                    .map(this::code)
-                    .collect(Collectors.joining("\n"));
-            sources.add(source(module, entries(values), (name, scope) -> Optional.empty()));
+        for (TerraformModules.Caller caller : modules.callersOf(module)) {
+            Map<String, String> arguments = caller.module().entriesOf(caller.block());
+            List<Scope.Source> outers = depth < DEEPEST && sources.size() < MOST_CALLERS
+                    ? sources(caller.module(), depth + 1)
+                    : List.of((name, scope) -> Optional.of(Values.unknown()));
+            outers.forEach(outer -> sources.add(source(module, (name, scope) -> Optional.ofNullable(arguments.get(name))
+                    .map(code -> compute(code, scope.reading(outer))))));
         }
-        return sources.subList(0, Math.min(MOST_CALLERS, sources.size()));
+        return sources.isEmpty() ? List.of(source(module, ofRoot(module))) : sources;
     }
 
-    private Scope.Source source(String module, List<Map.Entry<String, String>> arguments, Scope.Source outer) {
-        List<Map.Entry<String, String>> own = modules.getOrDefault(module, List.of());
+    /** Nothing tells which file a user names with {@code -var-file}, so a value is unknown if that would change it. */
+    private Scope.Source ofRoot(TerraformModule module) {
+        List<TerraformModule> environments = new ArrayList<>(List.of(module));
+        modules.environmentsOf(module).stream()
+                .filter(file -> !Folder.name(file).matches("(?i).*(example|sample|template).*"))
+                .forEach(file -> environments.add(modules.withValuesOf(module, file)));
+        return (name, scope) -> {
+            List<JsonNode> values = environments.stream()
+                    .flatMap(one -> one.valueOf(name).stream())
+                    .map(code -> compute(code, scope))
+                    .distinct()
+                    .toList();
+            return values.size() > 1
+                    ? Optional.of(Values.unknown())
+                    : values.stream().findFirst();
+        };
+    }
+
+    /** @param given has the values of the module's variables by their own names */
+    private static Scope.Source source(TerraformModule module, Scope.Source given) {
+        Map<String, String> locals = module.entriesOf("locals");
         return (name, scope) -> {
             String[] parts = name.split("\\.", -1);
             if (parts.length == 2 && parts[0].equals("var")) {
-                return value(arguments, parts[1])
-                        .map(code -> compute(code, new Scope(Map.of(), outer)))
-                        .or(() -> value(own, "variable " + parts[1])
-                                .flatMap(block -> value(entries(block.substring(1)), "default"))
-                                .map(code -> compute(code, scope)));
+                Map<String, String> declared = module.entriesOf("variable " + parts[1]);
+                return given.find(parts[1], scope)
+                        .filter(value -> !value.isNull() || !"false".equals(declared.get("nullable")))
+                        .or(() -> Optional.ofNullable(declared.get("default")).map(code -> compute(code, scope)))
+                        .map(value -> TerraformValues.converted(value, module.typeOf(parts[1])));
             }
             if (parts.length == 2 && parts[0].equals("local")) {
-                return own.stream()
-                        .filter(entry -> entry.getKey().equals("locals"))
-                        .flatMap(entry -> value(entries(entry.getValue().substring(1)), parts[1]).stream())
-                        .findFirst()
-                        .map(code -> compute(code, scope));
+                return Optional.ofNullable(locals.get(parts[1])).map(code -> compute(code, scope));
             }
             return parts.length == 1 ? Optional.of(Values.text(Hole.of(name))) : Optional.empty();
         };
     }
 
     private static JsonNode compute(String code, Scope scope) {
-        return Expression.compute(code, Language.TERRAFORM, scope);
-    }
-
-    private static Optional<String> value(List<Map.Entry<String, String>> entries, String key) {
-        return entries.stream()
-                .filter(entry -> entry.getKey().equals(key))
-                .map(Map.Entry::getValue)
-                .reduce((earlier, later) -> later);
-    }
-
-    /** The code of each attribute by its name, and of each block by its type and labels. That of a block begins with its brace. */
-    private static List<Map.Entry<String, String>> entries(String body) {
-        List<Map.Entry<String, String>> entries = new ArrayList<>();
-        for (int at = 0; at < body.length(); ) {
-            int sign = HclLexer.find(body, at, "=:{}\n,");
-            int end = sign;
-            if (sign < body.length() && "=:{".indexOf(body.charAt(sign)) >= 0) {
-                int start = body.charAt(sign) == '{' ? sign : sign + 1;
-                end = HclLexer.find(body, start, "}\n,");
-                String value = body.substring(start, end).strip();
-                if (!value.isEmpty()) {
-                    entries.add(Map.entry(
-                            body.substring(at, sign).replace("\"", "").strip().replaceAll("\\s+", " "), value));
-                }
-            }
-            at = end + 1;
+        Matcher heredoc = HEREDOC.matcher(code);
+        if (heredoc.matches()) {
+            return Template.text(
+                    code.startsWith("<<-")
+                            ? Line.join(Line.of(heredoc.group(2))).stripIndent() + "\n"
+                            : heredoc.group(2),
+                    Language.TERRAFORM,
+                    scope);
         }
-        return entries;
+        JsonNode value = Expression.compute(code, Language.TERRAFORM, scope);
+        Optional<Map<String, String>> entries = Values.isUnknown(value) && code.endsWith("}") && scope.allows(1)
+                ? HclText.object(code)
+                : Optional.empty();
+        if (entries.isEmpty()) {
+            return value;
+        }
+        ObjectNode map = Values.map();
+        entries.get().forEach((name, inner) -> map.set(name, compute(inner, scope)));
+        return map;
     }
 }

@@ -12,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The values of templates are JSON. One that is unknown is a text with a {@link Hole}, so whatever is made of it has the hole, too. */
 final class Values {
@@ -65,7 +67,8 @@ final class Values {
         for (JsonNode cause : causes) {
             names.addAll(Hole.namesIn(print(cause)));
         }
-        return text(Hole.of(names));
+        boolean mayBeUndefined = Stream.of(causes).anyMatch(cause -> Hole.mayBeUndefined(print(cause)));
+        return text(mayBeUndefined ? names.stream().map(Hole::doubtful).collect(Collectors.joining()) : Hole.of(names));
     }
 
     /** A list or a map is known even if an element is not. */
@@ -81,9 +84,9 @@ final class Values {
         return value.isTextual() && Hole.isUndefined(value.asText());
     }
 
-    /** Empty if it is unknown. */
+    /** In Jinja and in a shell. Empty if it is unknown. */
     static Optional<Boolean> holds(JsonNode value) {
-        if (isUnknown(value)) {
+        if (isUnknown(value) || (value instanceof Loose && value.asText().matches("(?i)-?0(\\.0)?|false|no"))) {
             return Optional.empty();
         }
         if (value.isTextual()) {
@@ -92,6 +95,7 @@ final class Values {
         return Optional.of(value.isContainerNode() ? !value.isEmpty() : value.asBoolean() || value.asDouble() != 0);
     }
 
+    /** For paths, names and a shell. {@link Python#str} and {@link TerraformValues#print} are those of templates. */
     static String print(JsonNode value) {
         if (value.isNull()) {
             return "";
@@ -99,34 +103,23 @@ final class Values {
         return value.isContainerNode() ? value.toString() : value.asText();
     }
 
-    /** Tools turn texts into numbers and truth values at many places, so {@code "3"} is {@code 3} here. */
-    static JsonNode areEqual(JsonNode one, JsonNode other) {
-        if (hasUnknown(one) || hasUnknown(other)) {
-            return unknown(one, other);
-        }
-        return truth(
-                (one.isBoolean() || other.isBoolean())
-                        ? print(one).equalsIgnoreCase(print(other))
-                        : one.isNull() == other.isNull() && print(one).equals(print(other)));
-    }
-
-    static JsonNode contains(JsonNode whole, JsonNode part) {
-        if (isUnknown(whole) || hasUnknown(part)) {
-            return unknown(whole, part);
-        }
-        if (!whole.isArray()) {
-            return truth(
-                    whole.isObject() ? whole.has(print(part)) : print(whole).contains(print(part)));
-        }
-        List<JsonNode> known =
-                items(whole).stream().filter(item -> !item.equals(OTHER_HOSTS)).toList();
-        if (known.stream().anyMatch(item -> areEqual(item, part).asBoolean())) {
-            return truth(true);
-        }
-        return hasUnknown(list(known)) ? unknown(whole) : truth(false);
+    /** Whether all of it is known, also the type of each part. */
+    static boolean isExact(JsonNode value) {
+        return value.isContainerNode()
+                ? items(value).stream().allMatch(Values::isExact)
+                : !isUnknown(value) && !(value instanceof Loose);
     }
 
     static JsonNode not(JsonNode value) {
         return holds(value).map(holds -> truth(!holds)).orElseGet(() -> unknown(value));
+    }
+
+    /** A number or a truth value that some versions of Ansible turn into its text, and others do not. It prints alike in all. */
+    static final class Loose extends TextNode {
+        private static final long serialVersionUID = 1;
+
+        Loose(String text) {
+            super(text);
+        }
     }
 }

@@ -2,10 +2,12 @@ package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Reads YAML as Ansible does, for which {@code yes} is true. An encrypted value is unknown. */
+/** Reads YAML as Ansible does, for which {@code yes} is true. An encrypted value is unknown, as is one with another tag. */
 final class YamlValues {
     private static final int DEEPEST = 50;
     /** Aliases of aliases multiply. */
@@ -25,16 +27,23 @@ final class YamlValues {
 
     private final Iterator<Event> events;
     private final Map<String, JsonNode> anchors = new HashMap<>();
+    private final Map<JsonNode, Integer> lines;
     private long repeated;
 
-    private YamlValues(String text) {
+    private YamlValues(String text, Map<JsonNode, Integer> lines) {
+        this.lines = lines;
         events = new Parse(LoadSettings.builder().build()).parseString(text).iterator();
     }
 
     /** The first document; missing if there is none, or the text is not YAML. */
     static JsonNode read(String text) {
+        return read(text, new IdentityHashMap<>());
+    }
+
+    /** @param lines gets the line in which each part begins */
+    static JsonNode read(String text, Map<JsonNode, Integer> lines) {
         try {
-            YamlValues reader = new YamlValues(text);
+            YamlValues reader = new YamlValues(text, lines);
             while (reader.events.hasNext()) {
                 if (reader.events.next() instanceof NodeEvent first) {
                     return reader.node(first, 0);
@@ -56,6 +65,7 @@ final class YamlValues {
             return value;
         }
         JsonNode value = event instanceof ScalarEvent scalar ? scalar(scalar) : collection(event, depth);
+        event.getStartMark().ifPresent(mark -> lines.put(value, mark.getLine() + 1));
         event.getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), value));
         return value;
     }
@@ -81,7 +91,10 @@ final class YamlValues {
     }
 
     private static JsonNode scalar(ScalarEvent scalar) {
-        if (scalar.getTag().filter("!vault"::equals).isPresent()) {
+        if (scalar.getTag().filter("tag:yaml.org,2002:str"::equals).isPresent()) {
+            return Values.text(scalar.getValue());
+        }
+        if (scalar.getTag().isPresent()) {
             return Values.unknown();
         }
         return scalar.isPlain() ? plain(scalar.getValue()) : Values.text(scalar.getValue());
@@ -89,12 +102,22 @@ final class YamlValues {
 
     /** The value of a word without quotation marks. */
     static JsonNode plain(String word) {
-        if (word.matches("(?i)true|yes|on|false|no|off")) {
+        if (word.matches("true|True|TRUE|yes|Yes|YES|on|On|ON|false|False|FALSE|no|No|NO|off|Off|OFF")) {
             return Values.truth(word.matches("(?i)true|yes|on"));
         }
-        if (word.matches("0|-?[1-9]\\d{0,17}")) {
-            return Values.number(Long.parseLong(word));
+        if (word.matches("[-+]?(0|[1-9][\\d_]{0,14}|0[0-7]{1,14})")) {
+            return Values.number(Long.decode(word.replace("_", "")));
         }
-        return word.matches("|~|null") ? NullNode.getInstance() : Values.text(word);
+        if (word.matches("[-+]?\\d{1,14}\\.\\d*+")) {
+            return new DoubleNode(Double.parseDouble(word));
+        }
+        // Numbers in other forms, also those with colons, and dates.
+        if (word.matches(
+                        "[-+]?(0[xb][\\p{XDigit}_]++|[\\d_]++|[\\d_]*+\\.[\\d_]++([eE][-+]\\d++)?|\\.(inf|Inf|INF|nan|NaN|NAN)"
+                                + "|[1-9][\\d_]*+(:[0-5]?\\d)++(\\.\\d*+)?)|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?")
+                && !word.matches("0\\d*[89]\\d*|_.*")) {
+            return Values.unknown();
+        }
+        return word.matches("|~|null|Null|NULL") ? NullNode.getInstance() : Values.text(word);
     }
 }

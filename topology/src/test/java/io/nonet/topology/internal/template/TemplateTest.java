@@ -43,11 +43,11 @@ class TemplateTest {
             JINJA ¦ {{ nothing | default('9s') }} {{ three | default(1) }} ¦ 9s 3
             JINJA ¦ {{ (role == 'server' and is_on) | lower }} ¦ true
             JINJA ¦ {{ 'x' if role in ['client', 'both'] else hosts | length // 2 + 1 }} ¦ 2
-            JINJA ¦ {{ nothing is defined }} {{ meta.rack is not defined }} ¦ false false
+            JINJA ¦ {{ nothing is defined }} {{ meta.rack is not defined }} ¦ False False
             JINJA ¦ [{% for h in hosts %}"{{ h }}"{% if not loop.last %},{% endif %}{% endfor %}] ¦ ["a","b"]
             JINJA ¦ {% for k, v in meta.items() %}{{ k }}={{ v }}{% endfor %} ¦ rack=r1
             JINJA ¦ {% set n = three + 2 %}{{ n }}{# no #}{% raw %}{{ ip }}{% endraw %} ¦ 5{{ ip }}
-            JINJA ¦ {{ nothing and false }} {{ nothing or three }} ¦ false *
+            JINJA ¦ {% if nothing and false %}x{% endif %}{{ nothing or three }} ¦ *
             JINJA ¦ a = {% if nothing %}1{% else %}2{% endif %} ¦ a = *
             JINJA ¦ {{ secret | default('1s') }} {{ again }} {{ lookup('pipe', 'id') }} ¦ * * *
             JINJA ¦ {{ GetInterfaceIP "eth0" }} <%= @three %> {{ .role }} ¦ * 3 server

@@ -13,7 +13,6 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import java.nio.file.Path;
@@ -174,7 +173,11 @@ public final class LastingStart implements TrialCluster {
                         .excuse()
                         .map(words -> "\nMeanwhile " + words + ".")
                         .orElse("");
-        fail(jobs, job, new Ending(Verdict.FAILED, timeline().redaction().apply(reason), FindingType.NOT_STARTED, own), rest);
+        fail(
+                jobs,
+                job,
+                new Ending(Verdict.FAILED, timeline().redaction().apply(reason), FindingType.NOT_STARTED, own),
+                rest);
     }
 
     private void fail(TrialJobs jobs, TrialJob job, Ending ending, List<TrialJob> rest) {

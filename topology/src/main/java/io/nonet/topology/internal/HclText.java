@@ -1,6 +1,5 @@
-package io.nonet.jobs.internal.outline;
+package io.nonet.topology.internal;
 
-import io.nonet.topology.internal.HclLexer;
 import io.nonet.topology.internal.HclLexer.Dialect;
 import io.nonet.topology.internal.HclLexer.Kind;
 import java.util.ArrayList;

@@ -1,0 +1,237 @@
+package io.nonet.topology.internal.template;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.internal.AgentText;
+import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.Remarks;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** The files of settings that playbooks leave on one host. A task that may write an agent's file is followed, or else refused. Not thread-safe. */
+final class HostFiles {
+    private static final Pattern WRITING = Pattern.compile("template|copy|file|lineinfile|blockinfile|replace|ini_file"
+            + "|assemble|get_url|uri|unarchive|synchronize|git|patch|\\w*+\\.?(aws_s3|s3_object)|" + Task.COMMANDS);
+
+    private final Folder folder;
+    /** By their paths on the host. A second one that may be there has a line feed and its source after that. */
+    private final Map<String, AgentText> files = new TreeMap<>();
+
+    private final List<Edit> unfollowed = new ArrayList<>();
+    private final List<Consumer<Remarks>> remarks = new ArrayList<>();
+
+    /**
+     * A task in one round of its loop.
+     *
+     * @param file the one that has the task
+     * @param conditions the missing variables that decide whether it runs
+     * @param ofResults those of them that are the results of other tasks
+     * @param finder gets a name and a folder such as {@code templates/}
+     */
+    record Step(
+            Task task,
+            String file,
+            Scope scope,
+            Set<String> conditions,
+            Set<String> ofResults,
+            BiFunction<String, String, Optional<String>> finder) {
+        JsonNode value(String... names) {
+            return HostVariables.filled(task.argument(names), scope);
+        }
+
+        String text(String... names) {
+            return Values.print(value(names));
+        }
+
+        boolean isOn(String name) {
+            return text(name).matches("(?i)true|yes");
+        }
+    }
+
+    HostFiles(Folder folder) {
+        this.folder = folder;
+    }
+
+    static boolean mayWrite(Task task) {
+        return WRITING.matcher(task.module()).matches();
+    }
+
+    List<AgentText> installed() {
+        return List.copyOf(files.values());
+    }
+
+    void refuse(String place, String why) {
+        remarks.add(all -> all.refuse(Remarks.Obstacle.UNFOLLOWED, place + ": " + why));
+    }
+
+    void ask(String variable, String place) {
+        remarks.add(all -> all.ask(variable, place, "which file a task reads"));
+    }
+
+    /** @param texts all that this host gets, which tell where its agents' files lie */
+    void tell(Remarks all, List<AgentText> texts) {
+        remarks.forEach(remark -> remark.accept(all));
+        Edit.refuseThoseOfAgents(unfollowed, texts, all);
+    }
+
+    /** Whether it edits a file of an agent that it has not installed, perhaps because another playbook has. */
+    boolean editsOneOf(List<AgentText> texts) {
+        return unfollowed.stream()
+                .anyMatch(edit -> texts.stream().anyMatch(text -> text.path().equals(edit.target())));
+    }
+
+    void apply(Step step) {
+        Task task = step.task;
+        if (task.entry().path("delegate_to").asText().matches("localhost|127\\.0\\.0\\.1")) {
+            return;
+        }
+        if (task.module().matches(Task.COMMANDS)) {
+            command(step);
+            return;
+        }
+        String path = step.text("dest", "path", "destfile", "name").replaceAll("//+", "/");
+        String source = step.text("src");
+        if (task.module().equals("file")) {
+            if (step.text("state").equals("absent")) {
+                remove(path, step.conditions);
+            } else if (step.text("state").matches("link|hard") && Edit.isOfSettings(path)) {
+                skip(step, path);
+            }
+            return;
+        }
+        if (task.module().matches("template|copy") && (path.endsWith("/") || path.endsWith(".d"))) {
+            if (task.module().equals("copy") && copiesFolder(step, source, path.replaceFirst("/$", "") + "/")) {
+                return;
+            }
+            path = path.replaceFirst("/$", "") + "/" + Folder.name(source);
+        }
+        if (!task.module().matches("template|copy|lineinfile|blockinfile|replace")
+                || task.entry().has("delegate_to")
+                || task.entry().has("run_once")
+                || step.isOn("remote_src")) {
+            skip(step, path);
+        } else if (Edit.isOfSettings(path) && task.module().matches("template|copy")) {
+            install(step, source, path);
+        } else if (Edit.isOfSettings(path)) {
+            edit(step, path);
+        }
+    }
+
+    private void skip(Step step, String path) {
+        unfollowed.add(new Edit(folder.place(step.file, step.task.entry()), step.task.module(), path));
+    }
+
+    private void command(Step step) {
+        String command = step.text("cmd", "free_form", "argv").replaceAll("^\\[\"|\",\"|\"]$", " ");
+        if (step.task.module().equals("script")) {
+            command = step.finder
+                    .apply(command.strip().split("\\s", 2)[0], "files/")
+                    .map(folder::text)
+                    .orElse("");
+        }
+        String start = step.text("chdir");
+        ShellEdits.targets(command)
+                .forEach(path -> skip(step, path.startsWith("/") || start.isEmpty() ? path : start + "/" + path));
+    }
+
+    private void remove(String path, Set<String> conditions) {
+        for (String key : List.copyOf(files.keySet())) {
+            AgentText text = files.get(key);
+            if ((text.path() + "/").startsWith(path.replaceFirst("/$", "") + "/")) {
+                files.compute(
+                        key, (any, old) -> conditions.isEmpty() ? null : text.with(under(text.lines(), conditions)));
+            }
+        }
+    }
+
+    /** With a slash at its end, the content of the folder is copied, and else the folder itself. */
+    private boolean copiesFolder(Step step, String source, String target) {
+        String own = source.endsWith("/") ? "" : Folder.name(source) + "/";
+        for (String start : List.of("../files/", "files/", "")) {
+            String from = Folder.resolveFolder(Folder.of(step.file) + start, source);
+            List<String> all = source.isEmpty() ? List.of() : folder.below(from, ".*");
+            if (!all.isEmpty()) {
+                all.stream()
+                        .filter(Edit::isOfSettings)
+                        .forEach(file -> install(step, "/" + file, target + own + file.substring(from.length())));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void install(Step step, String source, String path) {
+        boolean isTemplate = step.task.module().equals("template");
+        Optional<String> file = step.finder.apply(source, isTemplate ? "templates/" : "files/");
+        boolean isInline = step.task.argument("content").isTextual();
+        if ((file.isEmpty() && !isInline)
+                || step.task.arguments().toString().matches("(?s).*\"\\w+_(string|blocks)\":.*")) {
+            if (Hole.isIn(source) && !Hole.namesIn(source).contains("")) {
+                String place = folder.place(step.file, step.task.entry());
+                Hole.namesIn(source).forEach(name -> unfollowed.add(new Edit(place, Hole.of(name), path)));
+            } else {
+                skip(step, path);
+            }
+            return;
+        }
+        List<Line> written = file.map(found -> Line.of(folder.text(found))).orElseGet(() -> inline(step, "content"));
+        List<Line> lines =
+                isTemplate || file.isEmpty() ? Template.fill(written, Language.ANSIBLE, step.scope) : written;
+        Optional<AgentText> earlier = Optional.ofNullable(files.get(path));
+        if (earlier.isPresent() && step.text("force").matches("(?i)false|no")) {
+            return;
+        }
+        Set<String> conditions = new HashSet<>(step.conditions);
+        boolean isOnly =
+                earlier.filter(text -> !text.text().equals(Line.join(lines))).isEmpty();
+        // The result of a task tells what is still to do, unless it chooses between two texts.
+        if (isOnly && conditions.removeAll(step.ofResults) && AgentText.hasAgentsKeys(Line.join(lines))) {
+            String place = folder.place(step.file, step.task.entry());
+            remarks.add(all -> all.assume("that the task at " + place + " runs, which depends on an earlier result"));
+        }
+        String name = file.orElse(step.file);
+        if (conditions.isEmpty()) {
+            files.values().removeIf(text -> text.path().equals(path));
+        } else if (isOnly && earlier.isPresent()) {
+            return;
+        } else {
+            remove(path, conditions);
+        }
+        files.put(
+                files.containsKey(path) ? path + "\n" + name : path,
+                new AgentText(name, path, "", AgentText.Use.INSTALLED, under(lines, conditions), step.scope.unset));
+    }
+
+    /** The lines of an argument, with their numbers in the task's file. */
+    private List<Line> inline(Step step, String argument) {
+        JsonNode text = step.task.argument(argument);
+        int before = folder.line(text) - (text.asText().contains("\n") ? 0 : 1);
+        return Line.of(text.asText()).stream()
+                .map(line -> new Line(line.text(), Math.max(0, before) + line.number(), Set.of()))
+                .toList();
+    }
+
+    private void edit(Step step, String path) {
+        AgentText text = files.getOrDefault(
+                path, new AgentText(step.file, path, "", AgentText.Use.INSTALLED, List.of(), Set.of()));
+        boolean isKnown = (files.containsKey(path) || step.isOn("create"))
+                && files.keySet().stream().noneMatch(key -> key.startsWith(path + "\n"));
+        int line = text.file().equals(step.file) ? folder.line(step.task.entry()) : 0;
+        new LineEdits(step, text.lines(), line)
+                .result()
+                .filter(any -> isKnown)
+                .ifPresentOrElse(lines -> files.put(path, text.with(lines)), () -> skip(step, path));
+    }
+
+    static List<Line> under(List<Line> lines, Set<String> conditions) {
+        return lines.stream().map(line -> line.under(conditions)).toList();
+    }
+}

@@ -1,0 +1,305 @@
+package io.nonet.topology.internal.template;
+
+import static io.nonet.topology.internal.template.Python.isText;
+import static io.nonet.topology.internal.template.Python.str;
+import static io.nonet.topology.internal.template.Values.isExact;
+import static io.nonet.topology.internal.template.Values.isUndefined;
+import static io.nonet.topology.internal.template.Values.isUnknown;
+import static io.nonet.topology.internal.template.Values.items;
+import static io.nonet.topology.internal.template.Values.list;
+import static io.nonet.topology.internal.template.Values.text;
+import static io.nonet.topology.internal.template.Values.truth;
+import static io.nonet.topology.internal.template.Values.unknown;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.topology.internal.Hole;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The usual filters, tests and methods of Ansible's templates. Each is known by its name and its number of arguments. None reads or runs
+ * anything, and the result of any other one is unknown.
+ *
+ * @param value that before the filter, the test or the dot
+ * @param named the arguments that have names
+ */
+record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, JsonNode> named, Scope scope) {
+    private JsonNode argument(int index) {
+        return index < arguments.size() ? arguments.get(index) : NullNode.getInstance();
+    }
+
+    /** Such as {@code replace/2}, or {@code map/0 attribute}. */
+    private String signature(String name) {
+        return name + "/" + arguments.size()
+                + named.keySet().stream().sorted().map(" "::concat).collect(Collectors.joining());
+    }
+
+    private JsonNode orUnknown(@Nullable JsonNode result) {
+        return result != null
+                ? result
+                : unknown(Stream.concat(Stream.of(value), arguments.stream()).toArray(JsonNode[]::new));
+    }
+
+    private boolean areArgumentsExact() {
+        return Stream.concat(arguments.stream(), named.values().stream()).allMatch(Values::isExact);
+    }
+
+    JsonNode filter(String name) {
+        String signature = signature(name);
+        if (signature.matches("(default|d)/([012]|1 boolean)")) {
+            return orDefault();
+        }
+        if (signature.equals("ternary/2")) {
+            return Expression.choose(value, argument(0), argument(1));
+        }
+        if (signature.equals("comment/0")
+                || (signature.equals("comment/1") && argument(0).equals(text("c")))) {
+            String sign = arguments.isEmpty() ? "#" : "//";
+            return text(sign + "\n" + sign + " " + str(value).replace("\n", "\n" + sign + " ") + "\n" + sign);
+        }
+        if (isUnknown(value) && Hole.isAllOf(value.asText())) {
+            return unknown(value);
+        }
+        if (signature.matches("to_json/0|tojson/0|to_nice_json/([01]|0 indent)")) {
+            return text(Python.json(value, !name.equals("to_json")));
+        }
+        if (isUnknown(value) || !areArgumentsExact() || value.isNull()) {
+            return orUnknown(null);
+        }
+        return orUnknown(
+                value.isArray() ? ofList(signature) : value.isObject() ? ofMap(signature) : ofScalar(signature));
+    }
+
+    private JsonNode orDefault() {
+        JsonNode otherwise = arguments.isEmpty() ? text("") : argument(0);
+        if (isUndefined(value)) {
+            scope.unset.addAll(Hole.namesIn(value.asText()));
+            return otherwise;
+        }
+        JsonNode alsoIfEmpty = named.getOrDefault("boolean", argument(1));
+        return Expression.choose(alsoIfEmpty, Expression.choose(value, value, otherwise), value);
+    }
+
+    private @Nullable JsonNode ofScalar(String signature) {
+        String text = str(value);
+        boolean isNumber = value.isNumber() || text.matches("-?(0|[1-9]\\d{0,14})(\\.\\d++)?");
+        return switch (signature) {
+            case "bool/0" -> value.isDouble() || text.equals("1.0") ? null : truth(text.matches("(?i)true|yes|on|1"));
+            case "string/0" -> text(text);
+            case "safe/0", "quote/0" -> text.matches("[\\w@%+=:,./-]++") ? text(text) : null;
+            case "mandatory/0" -> value;
+            case "lower/0" -> text(text.toLowerCase(Locale.ROOT));
+            case "upper/0" -> text(text.toUpperCase(Locale.ROOT));
+            case "trim/0" -> text(text.strip());
+            case "int/0" -> isNumber || value.isBoolean() ? Values.number((long) value.asDouble()) : null;
+            case "float/0" -> isNumber ? new DoubleNode(value.asDouble()) : null;
+            case "replace/2" -> replaced(text);
+            default -> isText(value) ? ofText(signature) : null;
+        };
+    }
+
+    private @Nullable JsonNode ofText(String signature) {
+        String text = value.asText();
+        return switch (signature) {
+            case "length/0", "count/0" -> Values.number(text.codePointCount(0, text.length()));
+            case "basename/0" -> text(text.substring(text.lastIndexOf('/') + 1));
+            // Blanks before a line mean nothing to an agent.
+            case "indent/0", "indent/1", "indent/0 width" -> value;
+            case "split/0" ->
+                list(Stream.of(text.split("\\s+", -1))
+                        .filter(word -> !word.isEmpty())
+                        .map(Values::text)
+                        .toList());
+            case "split/1" ->
+                isText(argument(0)) && !argument(0).asText().isEmpty()
+                        ? list(Stream.of(text.split(Pattern.quote(argument(0).asText()), -1))
+                                .map(Values::text)
+                                .toList())
+                        : null;
+            default -> null;
+        };
+    }
+
+    private @Nullable JsonNode replaced(String text) {
+        String old = str(argument(0));
+        String other = str(argument(1));
+        return old.isEmpty() || Hole.isIn(text) || (long) text.length() * other.length() > 1_000_000
+                ? null
+                : text(text.replace(old, other));
+    }
+
+    private @Nullable JsonNode ofList(String signature) {
+        List<JsonNode> items = items(value);
+        boolean isWhole = !items.contains(Values.OTHER_HOSTS);
+        // Jinja sorts and compares texts without their case.
+        boolean areAlike = items.stream().allMatch(JsonNode::isIntegralNumber)
+                || items.stream()
+                        .allMatch(item -> isExact(item)
+                                && item.isTextual()
+                                && item.asText().matches("[^\\p{Lu}]*+"));
+        return switch (signature) {
+            case "list/0", "mandatory/0" -> value;
+            case "length/0", "count/0" -> isWhole ? Values.number(items.size()) : null;
+            case "first/0" -> items.isEmpty() ? null : items.get(0);
+            case "last/0" -> items.isEmpty() ? null : items.get(items.size() - 1);
+            case "unique/0" -> areAlike ? list(items.stream().distinct().toList()) : null;
+            case "sort/0" ->
+                areAlike
+                        ? list(items.stream()
+                                .sorted((one, other) -> Python.order(one, other).orElseThrow())
+                                .toList())
+                        : null;
+            case "join/0", "join/1" ->
+                text(items.stream()
+                        .map(Python::str)
+                        .collect(Collectors.joining(arguments.isEmpty() ? "" : str(argument(0)))));
+            case "string/0" -> text(str(value));
+            case "replace/2" -> replaced(str(value));
+            case "map/0 attribute" ->
+                list(items.stream()
+                        .map(item -> Optional.ofNullable(item.get(str(named.getOrDefault("attribute", value))))
+                                .orElseGet(() -> unknown(item)))
+                        .toList());
+            case "map/1" ->
+                list(items.stream()
+                        .map(item -> new JinjaFunctions(item, List.of(), Map.of(), scope).filter(str(argument(0))))
+                        .toList());
+            default -> null;
+        };
+    }
+
+    private @Nullable JsonNode ofMap(String signature) {
+        return switch (signature) {
+            case "mandatory/0" -> value;
+            case "list/0" -> list(Values.keys(value));
+            case "length/0", "count/0" -> Values.number(value.size());
+            case "items/0" -> pairs(value.properties().stream());
+            case "dictsort/0" ->
+                pairs(value.properties().stream()
+                        .sorted(Comparator.comparing(entry -> entry.getKey().toLowerCase(Locale.ROOT))));
+            case "dict2items/0" ->
+                list(value.properties().stream()
+                        .map(entry ->
+                                Values.map().put("key", entry.getKey()).<ObjectNode>set("value", entry.getValue()))
+                        .toList());
+            case "combine/1" -> argument(0).isObject() ? HostVariables.merged(List.of(value, argument(0))) : null;
+            default -> null;
+        };
+    }
+
+    private static JsonNode pairs(Stream<Map.Entry<String, JsonNode>> entries) {
+        return list(entries.map(entry -> list(List.of(text(entry.getKey()), entry.getValue())))
+                .toList());
+    }
+
+    JsonNode test(String name) {
+        String signature = signature(name);
+        if (signature.matches("(un)?defined/0")) {
+            if (isUndefined(value)) {
+                scope.unset.addAll(Hole.namesIn(value.asText()));
+            } else if (Hole.mayBeUndefined(Values.print(value))) {
+                return unknown(value);
+            }
+            return truth(isUndefined(value) == name.equals("undefined"));
+        }
+        if ((!value.isContainerNode() && !isExact(value)) || !areArgumentsExact()) {
+            return orUnknown(null);
+        }
+        return orUnknown(
+                switch (signature) {
+                    case "none/0" -> truth(value.isNull());
+                    case "true/0", "false/0" -> truth(value.equals(truth(name.equals("true"))));
+                    case "sameas/1" -> argument(0).isBoolean() ? truth(value.equals(argument(0))) : null;
+                    case "eq/1", "equalto/1" -> Python.apply("==", value, argument(0));
+                    case "string/0" -> truth(value.isTextual());
+                    case "boolean/0" -> truth(value.isBoolean());
+                    case "number/0" -> truth(value.isNumber() || value.isBoolean());
+                    case "mapping/0" -> truth(value.isObject());
+                    case "iterable/0", "sequence/0" -> truth(value.isContainerNode() || value.isTextual());
+                    case "version/2", "version_compare/2" -> comparedAsVersion();
+                    default -> null;
+                });
+    }
+
+    private @Nullable JsonNode comparedAsVersion() {
+        String sign = Map.of("lt", "<", "le", "<=", "gt", ">", "ge", ">=", "eq", "==", "ne", "!=")
+                .getOrDefault(str(argument(1)), str(argument(1)));
+        List<int[]> versions = new ArrayList<>();
+        for (String version : List.of(str(value), str(argument(0)))) {
+            if (!version.matches("\\d{1,9}(\\.\\d{1,9}){0,5}")
+                    || version.equals("0")
+                    || !sign.matches("[<>]=?|[=!]=")) {
+                return null;
+            }
+            versions.add(Stream.of(version.split("\\.", -1))
+                    .mapToInt(Integer::parseInt)
+                    .toArray());
+        }
+        return Python.apply(sign, Values.number(Arrays.compare(versions.get(0), versions.get(1))), Values.number(0));
+    }
+
+    JsonNode method(String name) {
+        String signature = signature(name);
+        if (value.isObject()) {
+            return orUnknown(
+                    switch (signature) {
+                        case "items/0" -> ofMap(signature);
+                        case "keys/0" -> list(Values.keys(value));
+                        case "values/0" -> list(items(value));
+                        case "get/1", "get/2" ->
+                            isExact(argument(0)) && isText(argument(0))
+                                    ? Optional.ofNullable(value.get(str(argument(0))))
+                                            .orElse(argument(1))
+                                    : null;
+                        default -> null;
+                    });
+        }
+        if (!isExact(value)
+                || !isText(value)
+                || !areArgumentsExact()
+                || !arguments.stream().allMatch(Python::isText)) {
+            return orUnknown(null);
+        }
+        return orUnknown(
+                switch (signature) {
+                    case "lower/0", "upper/0", "replace/2", "split/0", "split/1" -> ofScalar(signature);
+                    case "strip/0" -> ofScalar("trim/0");
+                    case "startswith/1" -> truth(value.asText().startsWith(str(argument(0))));
+                    case "endswith/1" -> truth(value.asText().endsWith(str(argument(0))));
+                    default -> null;
+                });
+    }
+
+    /** A call such as {@code lookup('env', 'X')}. The environment is that of the operator's shell, so only the user can give its values. */
+    JsonNode function(String name) {
+        String what = Values.print(argument(1));
+        if (!signature(name).equals("lookup/2") || Hole.isIn(what)) {
+            return unknown(arguments.toArray(JsonNode[]::new));
+        }
+        return switch (Task.shortName(Values.print(argument(0)))) {
+            case "env" ->
+                scope.given(what).map(given -> text(Values.print(given))).orElseGet(() -> text(Hole.of(what)));
+            case "vars" -> scope.get(what);
+            case "template" ->
+                scope.source
+                        .template(what)
+                        .map(template -> Template.text(template, Language.ANSIBLE, scope))
+                        // Some versions make a list or a map of such a text.
+                        .filter(text -> !text.asText().matches("(?s)[\\[{].*"))
+                        .orElseGet(Values::unknown);
+            default -> unknown();
+        };
+    }
+}
