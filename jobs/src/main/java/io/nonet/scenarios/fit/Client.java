@@ -50,10 +50,13 @@ final class Client {
     private boolean meet(List<Constraint> more, Demand demand, List<Client> all) {
         Map<String, List<Constraint>> joined = new HashMap<>();
         for (Constraint constraint : more) {
-            joined.computeIfAbsent(
-                            constraint.property().orElseThrow(),
-                            property -> new ArrayList<>(constraints.getOrDefault(property, List.of())))
-                    .add(constraint);
+            List<Constraint> own = joined.computeIfAbsent(
+                    constraint.property().orElseThrow(),
+                    property -> new ArrayList<>(constraints.getOrDefault(property, List.of())));
+            // Many groups have the same ones.
+            if (!own.contains(constraint)) {
+                own.add(constraint);
+            }
         }
         Map<String, String> chosen = new HashMap<>();
         joined.forEach(

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -136,9 +137,10 @@ final class Demand {
         boolean jobIsApart = group.placement().constraints().stream()
                 .anyMatch(rule -> rule.operator().equals(Constraint.DISTINCT_HOSTS)
                         && !rule.origin().isIn(group.origin()));
-        long others = all.stream()
+        Set<Integer> ports = claim.staticPorts();
+        long others = (ports.isEmpty() && !jobIsApart ? Stream.<Demand>empty() : all.stream())
                 .filter(other -> !other.equals(this) && !other.isEverywhere())
-                .filter(other -> !Collections.disjoint(claim.staticPorts(), other.claim.staticPorts())
+                .filter(other -> !Collections.disjoint(ports, other.claim.staticPorts())
                         || (jobIsApart && other.job.equals(job)))
                 .mapToLong(Demand::count)
                 .sum();

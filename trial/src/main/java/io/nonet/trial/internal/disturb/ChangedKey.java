@@ -16,6 +16,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Trait;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +42,7 @@ final class ChangedKey implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Occasion.ofTemplate(group, ChangedKey::hasKeys, "reads a key or a variable")
                 .map(Occasion::toRun);
     }

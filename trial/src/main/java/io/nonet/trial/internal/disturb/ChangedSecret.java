@@ -11,6 +11,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Sighting.Shortened;
 import io.nonet.trial.internal.round.Trait;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ final class ChangedSecret implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Occasion.ofTemplate(group, TemplateBlock::readsVault, "reads a secret")
                 .map(Occasion::toRun);
     }

@@ -13,6 +13,7 @@ import io.nonet.trial.internal.observe.Task;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Sighting.Crashed;
 import io.nonet.trial.internal.round.Trait;
@@ -40,7 +41,7 @@ final class CrashingTask implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return victim(group)
                 .filter(group::isGivenUpFor)
                 .map(task -> Occasion.toRun(

@@ -7,6 +7,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class DisconnectedClients implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         if (group.isBatch()
                 || group.isSystem()
                 || group.count() < 2

@@ -7,6 +7,7 @@ import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -92,7 +93,7 @@ public interface Disturber {
     }
 
     /** Why the block of one of these groups calls for it; empty if it does not, or every job gets it. */
-    default Optional<Occasion> occasion(Group group, List<Group> all) {
+    default Optional<Occasion> occasion(Group group, Members all) {
         return Optional.empty();
     }
 

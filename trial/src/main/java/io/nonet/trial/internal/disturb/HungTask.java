@@ -45,16 +45,15 @@ final class HungTask implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         if (group.checks().isEmpty() || !hasService(group)) {
             return Optional.empty();
         }
         if (group.services().stream().anyMatch(HungTask::isWatched)) {
             return Optional.of(Occasion.toRun(group + " relies on a check_restart"));
         }
-        boolean isAlone = !group.isSystem()
-                && group.count() == 1
-                && new Members(all).beside(group).isEmpty();
+        boolean isAlone =
+                !group.isSystem() && group.count() == 1 && all.beside(group).isEmpty();
         return Optional.of(new Occasion(
                 group + " has no check_restart, so nothing restarts " + (isAlone ? "its only instance" : "an instance")
                         + " if that hangs",

@@ -4,8 +4,8 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Trait;
-import java.util.List;
 import java.util.Optional;
 
 /** Cuts a client's agents off from all other nodes until the jobs run elsewhere. Its tasks still answer. */
@@ -16,7 +16,7 @@ final class IsolatedClient implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         boolean worksAlone = !group.isSystem()
                 && group.count() == 1
                 && (group.services().isEmpty() || group.keepsDataOrWorksAlone());

@@ -35,9 +35,9 @@ final class IsolatedMember implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Optional.of(Occasion.toOffer("the instances of " + group + " look each other up"))
-                .filter(any -> new Members(all).hasPeers(group));
+                .filter(any -> all.hasPeers(group));
     }
 
     @Override

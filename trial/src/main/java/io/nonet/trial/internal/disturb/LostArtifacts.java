@@ -11,6 +11,7 @@ import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Sighting.NoArtifact;
 import io.nonet.trial.internal.round.Trait;
@@ -57,7 +58,7 @@ final class LostArtifacts implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Optional.of(Occasion.toRun(group + " downloads an artifact at each start"))
                 .filter(any -> downloads(group));
     }

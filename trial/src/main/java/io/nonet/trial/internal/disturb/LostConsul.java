@@ -8,6 +8,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
@@ -36,7 +37,7 @@ final class LostConsul implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Occasion.ofTemplate(group, TemplateBlock::readsConsul, "ends its task if Consul is away for minutes")
                 .map(Occasion::toOffer);
     }

@@ -12,6 +12,7 @@ import io.nonet.trial.internal.observe.Processes;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
@@ -32,12 +33,12 @@ final class LostNomad implements Disturber {
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
         return Disturber.unlessAny(
                 groups,
-                group -> occasion(group, groups).isPresent(),
+                group -> occasion(group, new Members(List.of())).isPresent(),
                 "no template reads from Nomad, and no group stops without its servers");
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Occasion.ofTemplate(
                         group, LostNomad::readsNomad, "ends its task if Nomad's servers are away for minutes")
                 .or(() -> Optional.of(group + " stops on each client that has lost its servers")
@@ -57,8 +58,8 @@ final class LostNomad implements Disturber {
 
     @Override
     public void run(Stage stage) {
-        List<Group> groups =
-                stage.victims.aimAt(group -> occasion(group, List.of()).isPresent());
+        List<Group> groups = stage.victims.aimAt(
+                group -> occasion(group, new Members(List.of())).isPresent());
         List<LiveTemplate> templates = LiveTemplate.in(stage, groups).stream()
                 .filter(one -> readsNomad(one.block()))
                 .toList();

@@ -8,6 +8,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,7 @@ final class LostVault implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Occasion.ofTemplate(group, TemplateBlock::readsVault, "ends its task if Vault is away for minutes")
                 .map(Occasion::toOffer);
     }

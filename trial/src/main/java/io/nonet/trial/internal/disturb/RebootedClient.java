@@ -5,6 +5,7 @@ import io.nonet.trial.internal.observe.Task;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ final class RebootedClient implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         if (group.isSystem() && !group.isBatch()) {
             return Optional.of(
                     Occasion.toRun("nothing reschedules an instance of " + group + " that its client cannot restore"));

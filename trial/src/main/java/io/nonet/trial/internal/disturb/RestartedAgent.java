@@ -9,6 +9,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ final class RestartedAgent implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, List<Group> all) {
+    public Optional<Occasion> occasion(Group group, Members all) {
         return Occasion.ofTemplate(
                         group,
                         template -> template.tellsItsTask() && template.differsEachTime(),

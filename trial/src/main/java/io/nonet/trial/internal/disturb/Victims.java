@@ -9,6 +9,7 @@ import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.traffic.Leader;
 import java.util.ArrayDeque;
@@ -75,7 +76,7 @@ public final class Victims {
      */
     Optional<Group> next(Disturber disturber, Predicate<Group> which) {
         Predicate<Group> callsForIt = group -> disturber
-                .occasion(group, jobs.groups())
+                .occasion(group, new Members(jobs.groups()))
                 .filter(Occasion::isDefault)
                 .isPresent();
         boolean narrows = setup.service().isEmpty() && jobs.groups().stream().anyMatch(callsForIt);

@@ -1,20 +1,51 @@
 package io.nonet.trial.internal.round;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Tells which groups are members of one thing, such as the servers of one etcd. */
-public record Members(List<Group> all) {
-    public Members {
-        all = List.copyOf(all);
+public final class Members {
+    private final List<Group> all;
+    /** The positions of the groups that have each service. */
+    private final Map<String, List<Integer>> providers = new HashMap<>();
+
+    public Members(List<Group> all) {
+        this.all = List.copyOf(all);
+        for (int i = 0; i < all.size(); i++) {
+            for (ServiceBlock service : all.get(i).services()) {
+                providers
+                        .computeIfAbsent(service.name(), any -> new ArrayList<>())
+                        .add(i);
+            }
+        }
+    }
+
+    public List<Group> all() {
+        return all;
     }
 
     /** The other groups that share a service with this one. */
     public List<Group> beside(Group group) {
-        return all.stream()
-                .filter(other -> !other.equals(group)
-                        && other.services().stream().anyMatch(service -> group.provides(service.name())))
+        return providersOf(group.services())
+                .filter(other -> !other.equals(group))
                 .toList();
+    }
+
+    /** The number of instances that have a service of this group. */
+    public int instancesLike(Group group) {
+        return providersOf(group.services()).mapToInt(Group::count).sum();
+    }
+
+    private Stream<Group> providersOf(List<ServiceBlock> services) {
+        return services.stream()
+                .flatMap(service -> providers.getOrDefault(service.name(), List.of()).stream())
+                .distinct()
+                .sorted()
+                .map(all::get);
     }
 
     /**
@@ -22,12 +53,11 @@ public record Members(List<Group> all) {
      * another answers.
      */
     public boolean isAddress(ServiceBlock service) {
-        List<Group> providers =
-                all.stream().filter(group -> group.provides(service.name())).toList();
-        if (providers.size() != 1) {
+        List<Group> owners = providersOf(List.of(service)).toList();
+        if (owners.size() != 1) {
             return false;
         }
-        Group group = providers.get(0);
+        Group group = owners.get(0);
         if (service.hasVariableInName()) {
             return service.namesEachInstance() && group.services().stream().anyMatch(ServiceProbe::canAsk);
         }

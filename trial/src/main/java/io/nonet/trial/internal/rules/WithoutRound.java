@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -11,6 +10,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
@@ -41,10 +41,13 @@ public final class WithoutRound {
 
     /** What follows from the file alone: the changes that a failure during a drain or an update would lead to. */
     public static List<Advice> advice(JobModel job, String nomad) {
-        return job.groups().stream()
-                .filter(block -> !block.lastingServices().isEmpty() && !job.isBatch())
+        Members members = new Members(job.groups().stream()
                 .map(block -> Group.of(job, block, block.count(), nomad))
-                .flatMap(group -> Stream.of(Trait.DRAINS, Trait.UPDATES).map(trait -> supposed(job, group, trait)))
+                .toList());
+        return members.all().stream()
+                .filter(group -> !group.services().isEmpty() && !job.isBatch())
+                .flatMap(group -> Stream.of(Trait.DRAINS, Trait.UPDATES)
+                        .map(trait -> supposed(job, group, trait, members.instancesLike(group))))
                 .flatMap(symptoms -> Report.of(Rules.SETTINGS, symptoms).advice().stream())
                 // The later sentences tell what was seen.
                 .map(one -> new Advice(
@@ -57,11 +60,7 @@ public final class WithoutRound {
                 .toList();
     }
 
-    private static Symptoms supposed(JobModel job, Group group, Trait trait) {
-        int instances = job.groups().stream()
-                .filter(block -> block.lastingServices().stream().anyMatch(service -> group.provides(service.name())))
-                .mapToInt(GroupBlock::count)
-                .sum();
+    private static Symptoms supposed(JobModel job, Group group, Trait trait, int instances) {
         Set<Symptom> all = job.isSystem() ? Set.of(Symptom.FAILED) : Set.of(Symptom.FAILED, Symptom.NOT_RECOVERED);
         return new Symptoms(group, Impact.of(Kind.GRACEFUL, trait), List.of(), instances, Optional.empty(), all);
     }

@@ -6,6 +6,7 @@ import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.disturb.Occasion;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Members;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -19,10 +20,11 @@ public final class FileChoice {
     private final Map<Disturbance, Occasion> occasions = new EnumMap<>(Disturbance.class);
 
     public FileChoice(List<Group> groups, Topology topology) {
+        Members members = new Members(groups);
         for (Disturbance one : Disturbance.values()) {
             Disturber disturber = Disturber.of(one);
             groups.stream()
-                    .flatMap(group -> disturber.occasion(group, groups).stream())
+                    .flatMap(group -> disturber.occasion(group, members).stream())
                     .max(Comparator.comparing(Occasion::isDefault).thenComparing(found -> !found.isForAvailability()))
                     .filter(any ->
                             TrialPlan.whyPointless(disturber, topology, groups).isEmpty())

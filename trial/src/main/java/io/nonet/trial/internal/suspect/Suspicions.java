@@ -20,6 +20,7 @@ import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,7 +78,8 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
         groups.forEach(group -> found.addAll(new PortSuspicions(group.block(), images).all()));
         if (!onlyStarts && !job.model().isBatch()) {
             found.addAll(ofData(groups));
-            groups.forEach(group -> ofRequests(group, groups).ifPresent(found::add));
+            Members members = new Members(groups);
+            groups.forEach(group -> ofRequests(group, members).ifPresent(found::add));
         }
         return withoutSecrets(job, found);
     }
@@ -146,16 +148,13 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
                 .anyMatch(path -> texts.stream().anyMatch(text -> text.contains(path)));
     }
 
-    private Optional<Finding> ofRequests(Group group, List<Group> all) {
+    private Optional<Finding> ofRequests(Group group, Members all) {
         if (group.services().isEmpty()
                 || limits.recovery()
                 || limits.maxOutage().isPresent()) {
             return Optional.empty();
         }
-        int instances = all.stream()
-                .filter(other -> group.services().stream().anyMatch(service -> other.provides(service.name())))
-                .mapToInt(Group::count)
-                .sum();
+        int instances = all.instancesLike(group);
         if (instances == 1 && !group.isSystem()) {
             return suspect(
                     FindingType.OUTAGE,
