@@ -25,6 +25,7 @@ final class AgentFiles {
 
     private final String root;
     private final Remarks remarks;
+    private final List<Read> onlyVariables = new ArrayList<>();
     private final Map<List<String>, Neighbours> neighbours = new HashMap<>();
 
     /** A valid text. The lines of its settings are those of the text. */
@@ -77,7 +78,20 @@ final class AgentFiles {
                     .filter(agent -> reader.isLoaded(read, agent, byPlaybooks))
                     .ifPresent(agent -> files.add(new Holes(agent, read.text, remarks).resolve(read.settings.all())));
         }
+        reader.onlyVariables.forEach(read -> reader.askForContent(read, files));
         return MachineFolders.arrange(files, remarks);
+    }
+
+    /** What a script writes from one variable is often another file, which is found by itself. */
+    private void askForContent(Read read, List<AgentFile> files) {
+        Agent agent = FileOwner.byFolder(read.text.path()).orElseThrow();
+        if (read.text.use() == Use.WRITTEN
+                && files.stream().anyMatch(file -> file.agent() == agent && file.use() == Use.FOUND)) {
+            remarks.assume("that " + read.text.file() + " writes one of this folder's files to "
+                    + Hole.shown(read.text.path().replaceFirst(".*/", "")));
+        } else {
+            new Holes(agent, read.text, remarks).resolve(read.settings.all());
+        }
     }
 
     private Neighbours in(String folder, Read read) {
@@ -102,9 +116,11 @@ final class AgentFiles {
         try {
             if (!FileOwner.isForeign(code)) {
                 AgentSettings settings = new AgentSettings(ConfigurationReader.read(text.file(), text.text()));
-                // The content of the latter is another file, which is found by itself.
                 if (settings.all().stream()
                         .allMatch(setting -> Hole.isIn(setting.path().get(0)))) {
+                    if (!settings.all().isEmpty() && text.use() != Use.FOUND && isInOwnFolder(text.path())) {
+                        onlyVariables.add(new Read(text, settings));
+                    }
                     skip(text, settings.all().isEmpty() ? "it sets nothing" : "it is only a variable");
                     return Optional.empty();
                 }

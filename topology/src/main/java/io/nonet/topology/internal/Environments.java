@@ -1,5 +1,6 @@
 package io.nonet.topology.internal;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,11 +15,16 @@ final class Environments {
 
     /** Asks the user for one if the agents of one system are in several. */
     static void requireOne(String folder, List<ConfiguredAgent> agents, Remarks remarks) {
+        choices(folder, agents).forEach(choice -> remarks.refuse(Remarks.Obstacle.CLUSTERS, choice));
+    }
+
+    /** The innermost ones; none if the agents are those of one cluster. */
+    private static List<String> choices(String folder, List<ConfiguredAgent> agents) {
         List<ConfiguredAgent> servers = agents.stream()
                 .filter(agent -> agent.isServer() && !agent.isByPlaybook())
                 .toList();
         if (servers.size() < 2) {
-            return;
+            return List.of();
         }
         String common = servers.stream()
                 .map(server -> AgentFile.folderOf(server.origin()))
@@ -41,10 +47,14 @@ final class Environments {
                         && parts.entrySet().stream()
                                 .anyMatch(part -> part.getKey().matches(USUAL)
                                         || !part.getValue().stream().allMatch(ConfiguredAgent::isServer)));
+        List<String> choices = new ArrayList<>();
         if (parts.size() > 1 && areWhole) {
-            parts.forEach(
-                    (name, part) -> remarks.refuse(Remarks.Obstacle.CLUSTERS, choice(folder, common + name, part)));
+            parts.forEach((name, part) -> {
+                List<String> inner = choices(folder, part);
+                choices.addAll(inner.isEmpty() ? List.of(choice(folder, common + name, part)) : inner);
+            });
         }
+        return choices;
     }
 
     private static String common(String one, String other) {

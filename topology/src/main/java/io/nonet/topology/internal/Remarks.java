@@ -95,6 +95,9 @@ public final class Remarks {
                                 .toList()))));
         // What is wrong in a cluster that the user does not choose is of no interest.
         if (problems.containsKey(Obstacle.CLUSTERS)) {
+            Set<String> choices = Set.copyOf(problems.get(Obstacle.CLUSTERS));
+            problems.get(Obstacle.CLUSTERS)
+                    .removeIf(one -> choices.stream().anyMatch(other -> other.startsWith(one + "/")));
             problems.keySet().retainAll(Set.of(Obstacle.CLUSTERS, Obstacle.INVENTORIES));
         }
         List<String> lines = new ArrayList<>();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
+import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.HashMap;
@@ -73,6 +74,36 @@ class RepositoryFormsTest {
         assertThat(ofServer(topology, "leave_on_interrupt")).isEmpty();
         assertThat(ofServer(with(ANSIBLE, "grace=5s"), "server.heartbeat_grace"))
                 .contains("5s");
+    }
+
+    @Test
+    void aWordWithinANameGivesNoRole() {
+        String volume = "client { host_volume \"sql\" { path = \"/s\" } max_kill_timeout = \"5m\" }";
+        for (String name : List.of("sqlserver-volume.hcl", "observer.hcl", "file-server.hcl")) {
+            Topology topology = like("server.hcl", SERVER, "client.hcl", CLIENT, name, volume);
+
+            assertThat(ofClient(topology, "client.max_kill_timeout")).as(name).contains("5m");
+        }
+        Topology topology =
+                like("server.hcl", SERVER, "client.hcl", CLIENT, "workers.hcl", "server { heartbeat_grace = \"9s\" }");
+        assertThat(ofServer(topology, "server.heartbeat_grace")).contains("9s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"client-%d.hcl", "host%d/nomad.d/nomad.hcl", "hosts/n%d/nomad.hcl"})
+    void manyMachinesThatAreAlikeBecomeAFew(String name) {
+        Map<String, String> files = new HashMap<>(Map.of("core/nomad.d/server.hcl", SERVER));
+        for (int i = 0; i < 200; i++) {
+            files.put(
+                    name.formatted(i),
+                    "name = \"n%d\"\nclient { enabled = true node_class = \"%s\" meta { rack = \"r%1$d\" } }"
+                            .formatted(i, i == 177 ? "rare" : "usual"));
+        }
+
+        assertThat(with(files).nomadClients())
+                .map(node -> node.client().nodeClass().orElseThrow())
+                .containsExactlyInAnyOrder("usual", "usual", "usual", "rare");
+        assertThat(with(files).toBuilder().layout(Layout.THREE).build().nodes()).hasSize(3);
     }
 
     @Test

@@ -104,6 +104,12 @@ public final class AgentTexts {
         others.stream()
                 .filter(path -> !isScript(path) && OF_SETTINGS.matcher(path).matches())
                 .forEach(path -> texts.addAll(whole(path)));
+        // A template within another one is no file of its own.
+        texts.removeIf(text -> folder.included.contains(text.file())
+                && texts.stream()
+                        .anyMatch(other -> !other.file().equals(text.file())
+                                && Hole.shown(other.text())
+                                        .contains(Hole.shown(text.text()).strip())));
         for (AgentText text : installed) {
             texts.add(text.with(
                     words.fill(text.lines(), new Scope(given.of(List.of()), (name, any) -> Optional.empty()))));
@@ -161,30 +167,35 @@ public final class AgentTexts {
 
     private List<Filling> fillings(String file) {
         String text = folder.text(file);
-        List<Scope.Source> calls = file.endsWith(".tf")
-                ? terraform.sources(Folder.of(file))
-                : terraform.of(file).stream()
-                        .<Scope.Source>map(values -> (name, scope) -> Optional.ofNullable(values.get(name)))
-                        .toList();
-        boolean isTerraform =
-                !calls.isEmpty() || file.endsWith(".tftpl") || text.matches("(?s).*%\\{[\\s~]*+(if|for)\\s.*");
-        boolean isAnsible = file.matches("(?s).*\\.j2|(.*/)?roles/.*");
-        Language language = isTerraform ? Language.TERRAFORM : isAnsible ? Language.ANSIBLE : Language.JINJA;
-        List<Scope.Source> sources = calls.isEmpty() ? List.of(nearby(file)) : calls;
+        // Few of Terraform's files have to do with settings, and their values cost time.
+        boolean isWorthIt =
+                !file.endsWith(".tf") || AgentText.hasAgentsKeys(text) || text.matches("(?s).*\\.(hcl|json).*");
         List<Filling> fillings = new ArrayList<>();
         for (String kind : given.kinds().isEmpty() ? List.of("") : given.kinds()) {
-            for (int call = 0; call < sources.size(); call++) {
-                Scope scope = new Scope(given.of(List.of(kind)), sources.get(call));
-                List<Line> lines = Line.of(text);
-                if (file.endsWith(".tf")) {
-                    // Few have a heredoc with settings, and their values cost time.
-                    lines = AgentText.hasAgentsKeys(text) || text.matches("(?s).*\\.(hcl|json).*") ? lines : List.of();
-                }
-                lines = Template.fill(lines, language, scope);
-                fillings.add(new Filling(sources.size() == 1 ? kind : kind + (char) ('a' + call % 26), lines, scope));
+            Map<String, JsonNode> values = given.of(List.of(kind));
+            List<Scope.Source> calls = file.endsWith(".tf")
+                    ? terraform.sources(Folder.of(file))
+                    : terraform.of(file, values).stream()
+                            .<Scope.Source>map(own -> (name, scope) -> Optional.ofNullable(own.get(name)))
+                            .toList();
+            Language language = calls.isEmpty() ? languageOf(file) : Language.TERRAFORM;
+            List<Scope.Source> sources = calls.isEmpty() ? List.of(nearby(file)) : calls;
+            for (int call = 0; call < sources.size() && isWorthIt; call++) {
+                Scope scope = new Scope(values, sources.get(call));
+                fillings.add(new Filling(
+                        sources.size() == 1 ? kind : kind + (char) ('a' + call % 26) + (call < 26 ? "" : call / 26),
+                        Template.fill(Line.of(text), language, scope),
+                        scope));
             }
         }
         return fillings;
+    }
+
+    private Language languageOf(String file) {
+        if (file.endsWith(".tftpl") || folder.text(file).matches("(?s).*%\\{[\\s~]*+(if|for)\\s.*")) {
+            return Language.TERRAFORM;
+        }
+        return file.matches("(?s).*\\.j2|(.*/)?roles/.*") ? Language.ANSIBLE : Language.JINJA;
     }
 
     /** The values near a template that nothing is known to render. They are read when it needs one. */

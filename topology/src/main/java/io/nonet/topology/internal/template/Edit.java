@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
  * @param target its path on the machine
  */
 record Edit(String place, String tool, String target) {
-    private static final Pattern OF_AN_AGENT = Pattern.compile(
-            "(?is).*((consul|nomad)(-(server|client))?\\.d(/[^/]*)?"
-                    + "|/etc/(consul|nomad)(/conf(ig)?(\\.d)?)?(/[^/]*)?|(?<![\\w.-])(consul|nomad)([-_](server|client|agent))?\\.(hcl|json))");
+    /** A usual folder of an agent, or a usual name in a folder that is not known. */
+    private static final Pattern OF_AN_AGENT =
+            Pattern.compile("(?is)(.*/)?(consul|nomad)(-(server|client))?\\.d(/[^/]*)?"
+                    + "|.*/etc/(consul|nomad)(/conf(ig)?(\\.d)?)?(/[^/]*)?"
+                    + "|(/etc/|\\*/)?(consul|nomad)([-_](server|client|agent))?\\.(hcl|json)");
 
     /** Whether an agent could load a file of this name. */
     static boolean isOfSettings(String path) {
@@ -46,7 +48,7 @@ record Edit(String place, String tool, String target) {
             String path = edit.target.replaceFirst("/$", "");
             boolean isWholeFolder = (path.endsWith(".d") || folders.contains(path + "/"))
                     && edit.tool.matches("unarchive|synchronize|git|cp|mv|rsync");
-            boolean isAgents = OF_AN_AGENT.matcher(path).matches()
+            boolean isAgents = OF_AN_AGENT.matcher(Hole.shown(path)).matches()
                     || folders.contains(isWholeFolder ? path + "/" : Folder.of(path))
                     || names.contains(path)
                     || names.contains(Folder.name(path));

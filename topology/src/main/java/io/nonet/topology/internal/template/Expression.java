@@ -303,6 +303,9 @@ final class Expression {
                 if (!skip("(")) {
                     return scope.get(word);
                 }
+                if (!isJinja && word.equals("templatefile")) {
+                    return limited(Template.file(items(")"), scope));
+                }
                 return limited(isJinja ? arguments(unknown()).function(word) : TerraformValues.call(word, items(")")));
             }
         }

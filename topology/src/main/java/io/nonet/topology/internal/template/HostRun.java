@@ -93,7 +93,8 @@ final class HostRun {
                                     .withParameters(entry.path("vars"))
                                     .in(file)
                                     .inRole(Folder.of(file), List.of(), List.of())),
-                            () -> refuseIfOfAgent(name, entry, outer));
+                            () -> refuseIfOfAgent(
+                                    name.matches("(\\.\\.)?/.*") || Hole.isIn(name) ? name : "", entry, outer));
         }
     }
 

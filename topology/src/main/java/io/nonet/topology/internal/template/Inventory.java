@@ -27,7 +27,6 @@ final class Inventory {
     private static final Pattern ASSIGNMENT = Pattern.compile("(\\w++) *+= *+((?:\"[^\"]*+\"|'[^']*+'|\\S)*+)");
     private static final Pattern RANGE = Pattern.compile("(.*?)\\[(\\d{1,4}|[a-z]):(\\d{1,4}|[a-z])](.*)");
     private static final Pattern SLICE = Pattern.compile("([\\w.-]++)\\[(-?\\d{1,5})(?::(\\d{0,5}))?]");
-    private static final String OF_A_KIND = "(?i).*(server|client|worker|master|agent|control|manager|leader).*";
     private static final int MOST_HOSTS = 10_000;
 
     /** The groups that each host and each group is in. */
@@ -62,11 +61,9 @@ final class Inventory {
         return inventory;
     }
 
-    /** In place of one that is not in the repository: a host for each group that names a kind of machine, which is also in the others. */
-    static Inventory assumed(Collection<String> groups) {
+    /** In place of one that is not in the repository: a host for each kind, which is also in the groups that are no kinds. */
+    static Inventory assumed(Collection<String> groups, Collection<String> kinds) {
         Inventory inventory = new Inventory(true);
-        List<String> kinds =
-                groups.stream().filter(group -> group.matches(OF_A_KIND)).toList();
         for (String kind : kinds.isEmpty() ? List.of("all") : kinds) {
             groups.stream()
                     .filter(group -> group.equals(kind) || !kinds.contains(group))

@@ -27,6 +27,7 @@ final class Playbooks {
     /** The user chooses among several inventories by this variable of Ansible's. */
     private static final String CHOICE = "inventory_file";
 
+    private static final String OF_A_KIND = "(?i).*(server|client|worker|master|agent|control|manager|leader).*";
     private static final String PLAYBOOK = "playbook";
 
     private static final String INVENTORY =
@@ -108,8 +109,9 @@ final class Playbooks {
             throw new TopologyException(
                     CHOICE, "an inventory in this folder whose hosts get files of agents", chosen().get());
         }
-        Inventory assumed = Inventory.assumed(namedGroups());
-        Reading reading = read(assumed, withVariables.isEmpty() ? "" : withVariables.get(0));
+        String place = withVariables.isEmpty() ? "" : withVariables.get(0);
+        Inventory assumed = assumedInventory(place);
+        Reading reading = read(assumed, place);
         List<AgentText> texts = reading.taken();
         // Without a server, the missing inventory is what gives hosts their roles.
         if (texts.stream().noneMatch(text -> SERVER.matcher(text.text()).find())) {
@@ -122,6 +124,36 @@ final class Playbooks {
             remarks.assume("other machines for each group of the playbooks, since there is no inventory");
         }
         return texts;
+    }
+
+    /**
+     * A group that names a kind of machine has a host of its own. So has one whose hosts get only what those get, too, such as load
+     * balancers with a client's files. Each host is also in the remaining groups, which add what is common.
+     */
+    private Inventory assumedInventory(String place) {
+        Set<String> groups = namedGroups();
+        Set<String> kinds = groups.stream()
+                .filter(group -> group.matches(OF_A_KIND))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!kinds.isEmpty() && kinds.size() < groups.size()) {
+            Map<String, Set<String>> sources = read(Inventory.assumed(groups, groups), place).texts.stream()
+                    .filter(text ->
+                            AgentText.hasAgentsKeys(text.text()) || text.path().matches(".*(consul|nomad)\\.d/.*"))
+                    .collect(Collectors.groupingBy(
+                            AgentText::kind, Collectors.mapping(AgentText::file, Collectors.toSet())));
+            Set<String> ofKinds = kinds.stream()
+                    .flatMap(kind -> sources.getOrDefault(kind, Set.of()).stream())
+                    .collect(Collectors.toSet());
+            Set<String> ofAll = sources.values().stream()
+                    .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()))
+                    .orElse(Set.of());
+            groups.stream()
+                    .filter(group -> sources.containsKey(group)
+                            && ofKinds.containsAll(sources.get(group))
+                            && !ofAll.containsAll(sources.get(group)))
+                    .forEach(kinds::add);
+        }
+        return Inventory.assumed(groups, kinds);
     }
 
     private void choose(String variable, String value) {

@@ -121,7 +121,7 @@ final class Script {
             whole.append(' ').append(lines.get(++last).text().strip());
         }
         String command = whole.toString().replace("\\ ", " ");
-        Matcher tool = MAKER.matcher(command);
+        Matcher tool = MAKER.matcher(ShellWords.withoutSubstitutions(command));
         String place = file + ":" + lines.get(first).number();
         if (module.matches()) {
             ShellEdits.words(command).forEach(word -> edits.add(new Edit(place, module.group(1), word)));

@@ -3,6 +3,7 @@ package io.nonet.topology.internal.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.Hole;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +26,7 @@ final class ShellWords {
             Pattern.compile("(\\w++)(\"?\\s*+[=:]\\s*+\\[?\\s*+)(\"?)([A-Z][A-Z\\d_]{1,60}+)(?![\\w.+/=-])\\3");
     /** One in small letters is a placeholder only as a value. */
     private static final Pattern WORD = Pattern.compile(
-            "(?<![\\p{L}\\d_])([A-Z][A-Z\\d_]*+(?!\\p{L})|(?<=[=:\\[,][\\s\"]{0,3})[a-z]++_\\w++(?!\"?\\s*+[=:]))");
+            "(?<![\\p{L}\\d_])([A-Z][A-Z\\d_]*+(?!\\p{L})|[A-Z]{2}\\w*+|(?<=[=:\\[,][\\s\"]{0,3})[a-z]++_\\w++(?!\"?\\s*+[=:]))");
 
     private static final Pattern SUBSTITUTION =
             Pattern.compile("(?<![\\w/])s([/|@#,~])((?:(?!\\1).){1,200}+)\\1(.{0,300}?)\\1g?(?=[\"';\\s]|$)");
@@ -73,19 +74,19 @@ final class ShellWords {
      */
     boolean learn(String command, UnaryOperator<String> expand) {
         List<MatchResult> all = SUBSTITUTION.matcher(command).results().toList();
-        boolean areHarmless = !all.isEmpty()
-                && !SUBSTITUTION.matcher(command).replaceAll("").matches("(?s).*[/$\\d]\\s?[adic](\\\\|[\"'\\s;]).*");
+        boolean areHarmless =
+                !all.isEmpty() && !withoutSubstitutions(command).matches("(?s).*[/$\\d]\\s?[adic](\\\\|[\"'\\s;]).*");
         for (MatchResult found : all) {
             String word = found.group(2);
             String value = expand.apply(found.group(3)).replace("\\\"", "\"");
-            if (word.matches("(?=.{6}|.*_)[A-Z][A-Z\\d_]*+")
+            if (word.matches("(?=.{6}|.*_)[A-Z][A-Z\\d_]*+|[A-Z]{2}[A-Za-z\\d]*+_\\w++")
                     || (word.matches("[A-Z]{2}[A-Z\\d]*+|[a-z]++_\\w++") && !value.equals(found.group(3)))
                     || (word.matches("[a-z]++_\\w++") && value.matches("\\d++|true|false|.*\\W.*"))) {
                 String hole = Hole.of(word);
                 replaced.merge(word, Hole.isIn(value) ? hole : value, (one, other) -> one.equals(other) ? one : hole);
             } else {
                 String bare = word.replaceAll("[\\\\\"]", "");
-                areHarmless &= bare.matches("\\d++(\\.\\d++){3}|\\$\\{?\\w++}?|\\{+[\\w .-]++}+")
+                areHarmless &= bare.matches("[A-Z]++(-[A-Z]++)++|\\d++(\\.\\d++){3}|\\$\\{?\\w++}?|\\{+[\\w .-]++}+")
                         || Hole.isAllOf(bare)
                         || MARKED.matcher(bare).matches();
             }
@@ -93,11 +94,24 @@ final class ShellWords {
         return areHarmless;
     }
 
+    static String withoutSubstitutions(String command) {
+        return SUBSTITUTION.matcher(command).replaceAll("");
+    }
+
     /** The lines of an agent's file with all of them filled in. */
     List<Line> fill(List<Line> lines, Scope scope) {
-        return lines.stream()
-                .map(line -> line.with(words(expand(line.text(), scope), scope)))
-                .toList();
+        List<Line> filled = new ArrayList<>();
+        long open = 0;
+        for (Line line : lines) {
+            String text = expand(line.text(), scope);
+            // A command may go on in the next lines.
+            int start = open > 0 ? 0 : text.strip().startsWith("$(") ? text.indexOf("$(") : -1;
+            filled.add(line.with(start < 0 ? words(text, scope) : open > 0 ? "" : Hole.of("")));
+            open += start < 0
+                    ? 0
+                    : text.chars().map(c -> c == '(' ? 1 : c == ')' ? -1 : 0).sum();
+        }
+        return filled;
     }
 
     private String words(String line, Scope scope) {

@@ -39,7 +39,7 @@ final class Template {
         String header = lines.isEmpty() ? "" : lines.get(0).text();
         if (language == Language.ANSIBLE && header.startsWith("#jinja2:")) {
             // Blanks before a line mean nothing to an agent.
-            if (!header.matches("#jinja2:(\\s*+[lt]\\w++_blocks\\s*+:\\s*+(True|False)\\s*+,?)*+\\s*+")) {
+            if (!header.matches("#jinja2:(\\s*+(lstrip|trim)_blocks\\s*+:\\s*+(True|False)\\s*+,?)*+\\s*+")) {
                 return List.of(lines.get(0).with(Hole.of("")));
             }
             boolean trims = !header.matches(".*trim_blocks\\s*+:\\s*+False.*");
@@ -63,6 +63,20 @@ final class Template {
                 conditions.isEmpty()
                         ? Line.join(lines) + (template.endsWith("\n") ? "\n" : "")
                         : conditions.stream().map(Hole::doubtful).collect(Collectors.joining()));
+    }
+
+    /** The result of Terraform's {@code templatefile}, as a value of another template. */
+    static JsonNode file(List<JsonNode> arguments, Scope scope) {
+        if (arguments.size() != 2 || !arguments.get(1).isObject()) {
+            return Values.unknown();
+        }
+        Scope inner = scope.reading(
+                (name, any) -> Optional.ofNullable(arguments.get(1).get(name))
+                        .map(value -> Values.isUnknown(value) ? Values.text(Hole.of(name)) : value));
+        return scope.source
+                .template(print(arguments.get(0)))
+                .map(template -> text(template, Language.TERRAFORM, inner))
+                .orElseGet(Values::unknown);
     }
 
     /** A template that is the value of a variable. In Terraform one that is only an expression keeps its type. */

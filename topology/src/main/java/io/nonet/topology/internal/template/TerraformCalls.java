@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Computes the values with which Terraform renders a template: those of defaults, of files of values, and of a module's callers. */
 final class TerraformCalls {
@@ -18,16 +19,18 @@ final class TerraformCalls {
     private static final int DEEPEST = 6;
     private static final int MOST_CALLERS = 26;
 
+    private final Folder folder;
     private final TerraformModules modules;
 
     TerraformCalls(Folder folder) {
+        this.folder = folder;
         this.modules = new TerraformModules(folder);
     }
 
     /** The variables of each call of a template; none if nothing calls it. */
-    List<JsonNode> of(String template) {
+    List<JsonNode> of(String template, Map<String, JsonNode> given) {
         return modules.usesOf(template).stream()
-                .flatMap(use -> sources(use.module()).stream().map(source -> variables(use, source)))
+                .flatMap(use -> sources(use.module()).stream().map(source -> variables(use, new Scope(given, source))))
                 .distinct()
                 .toList();
     }
@@ -38,13 +41,15 @@ final class TerraformCalls {
     }
 
     /** They are computed one by one, so that one which is not understood leaves the others known. */
-    private static JsonNode variables(TemplateUse use, Scope.Source source) {
-        JsonNode all = compute(use.values(), new Scope(Map.of(), source));
+    private static JsonNode variables(TemplateUse use, Scope scope) {
+        JsonNode all = compute(use.values(), scope);
         ObjectNode values = Values.map();
         all.properties().forEach(entry -> {
             JsonNode value = use.hasOnlyTexts() ? TerraformValues.print(entry.getValue()) : entry.getValue();
             // The user knows the template's name for it.
-            values.set(entry.getKey(), Values.isUnknown(value) ? Values.text(Hole.of(entry.getKey())) : value);
+            boolean isText = value.asText().contains("\n");
+            values.set(
+                    entry.getKey(), Values.isUnknown(value) && !isText ? Values.text(Hole.of(entry.getKey())) : value);
         });
         return values;
     }
@@ -81,7 +86,24 @@ final class TerraformCalls {
     }
 
     /** @param given has the values of the module's variables by their own names */
-    private static Scope.Source source(TerraformModule module, Scope.Source given) {
+    private Scope.Source source(TerraformModule module, Scope.Source given) {
+        Scope.Source names = names(module, given);
+        return new Scope.Source() {
+            @Override
+            public Optional<JsonNode> find(String name, Scope scope) {
+                return name.equals("path.module")
+                        ? Optional.of(Values.text("/" + module.folder()))
+                        : names.find(name, scope);
+            }
+
+            @Override
+            public Optional<String> template(String name) {
+                return folder.find(name, Stream.of(module.folder())).map(folder::include);
+            }
+        };
+    }
+
+    private static Scope.Source names(TerraformModule module, Scope.Source given) {
         Map<String, String> locals = module.entriesOf("locals");
         return (name, scope) -> {
             String[] parts = name.split("\\.", -1);

@@ -1,0 +1,207 @@
+package io.nonet.topology.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.AgentChange.Difference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What writes or edits an agent's file is followed or refused, and the advice of a refusal works. */
+class FollowOrRefuseTest {
+    private static final String TASKS = "roles/nomad/tasks/main.yml";
+    private static final String TEMPLATE = "roles/nomad/templates/nomad.hcl.j2";
+    private static final String INSTALL = "- template: {src: nomad.hcl.j2, dest: /etc/nomad.d/nomad.hcl}\n";
+    private static final String AGENT = """
+            data_dir = "/d"
+            client { enabled = true }
+            server {
+              enabled = true
+              bootstrap_expect = 1
+              heartbeat_grace = "10s"
+            }
+            """;
+
+    private static Map<String, String> playbook(String... pathsAndTexts) {
+        Map<String, String> files = new HashMap<>(Map.of(
+                "site.yml",
+                "- hosts: all\n  roles: [nomad]\n",
+                "hosts",
+                "[servers]\none\n",
+                TASKS,
+                INSTALL,
+                TEMPLATE,
+                AGENT));
+        for (int i = 0; i < pathsAndTexts.length; i += 2) {
+            files.put(pathsAndTexts[i], pathsAndTexts[i + 1]);
+        }
+        return files;
+    }
+
+    private static Topology like(Map<String, String> files, String... values) {
+        return Topology.builder().like("ours", files, List.of(values)).build();
+    }
+
+    private static Optional<String> grace(Map<String, String> files, String... values) {
+        Topology topology = like(files, values);
+        return AgentSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
+                .text("server.heartbeat_grace");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "lineinfile: {path: /etc/nomad.d/nomad.hcl, regexp: _grace, line: 'heartbeat_grace = \"77s\"'}",
+                "ansible.builtin.replace: path=/etc/nomad.d/nomad.hcl regexp=10s replace=77s",
+                "blockinfile: {path: /etc/nomad.d/z.hcl, create: yes, block: 'server { heartbeat_grace = \"77s\" }'}",
+                "copy: {dest: /etc/nomad.d/z.hcl, content: 'server { heartbeat_grace = \"{{ 70 + 7 }}s\" }'}"
+            })
+    void followsAnEdit(String task) {
+        assertThat(grace(playbook(TASKS, INSTALL + "- " + task))).contains("77s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "shell: sed -i s/10s/77s/ /etc/nomad.d/nomad.hcl",
+                "command: cp /tmp/more.hcl /etc/nomad.d/",
+                "shell: {cmd: 'echo x >> nomad.hcl', chdir: /etc/nomad.d}",
+                "get_url: {url: 'https://example.com/x', dest: /etc/nomad.d/x.hcl}",
+                "unarchive: {src: all.tgz, dest: /etc/nomad.d}",
+                "copy: {src: /tmp/x.hcl, dest: /etc/nomad.d/x.hcl, remote_src: yes}",
+                "template: {src: missing.j2, dest: /etc/nomad.d/x.hcl}",
+                "lineinfile: {path: /etc/consul.d/consul.hcl, line: 'ui = true'}",
+                "lineinfile: {path: /etc/nomad.d/nomad.hcl, regexp: '(.*)10s', line: '\\g<1>1m', backrefs: yes}",
+                "include_role: {name: somebody.consul}"
+            })
+    void refusesAnotherEditWithItsLine(String task) {
+        assertThatThrownBy(() -> like(playbook(TASKS, INSTALL + "- " + task)))
+                .hasMessageContainingAll(TASKS + ":2: ", "ssh HOST");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "command: nomad config validate /etc/nomad.d/nomad.hcl",
+                "shell: nomad job run /opt/jobs/web.hcl > /tmp/answer.json",
+                "lineinfile: {path: /etc/hosts, line: x}",
+                "file: {path: /etc/nomad.d/nomad.hcl, mode: '0600'}",
+                "{shell: 'rm /etc/nomad.d/nomad.hcl', when: false}"
+            })
+    void otherTasksAreNoObstacle(String task) {
+        assertThat(grace(playbook(TASKS, INSTALL + "- " + task))).contains("10s");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', quoteCharacter = '`', textBlock = """
+            up.sh ¦ sudo sed -i 's/10s/77s/' /etc/nomad.d/nomad.hcl
+            up.sh ¦ sed -i '/heartbeat_grace/d' $FOLDER/server.hcl
+            up.sh ¦ curl -o /etc/nomad.d/more.hcl https://example.com/x
+            main.tf ¦ inline = ["jq .a x > /etc/consul.d/x.json"]
+            tasks/main.yml ¦ - lineinfile: path=/etc/nomad.d/nomad.hcl line=x
+            """)
+    void refusesTheEditOfAScript(String file, String line) {
+        assertThatThrownBy(() -> like(Map.of("server.hcl", AGENT, file, "# first\n" + line)))
+                .hasMessageContaining(file + ":2: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"how_long", "HOW_LONG", "TTLs_GRACE", "GR"})
+    void followsAPlaceholderOfSed(String word) {
+        assertThat(grace(Map.of(
+                        "server.hcl",
+                        AGENT.replace("10s", word),
+                        "up.sh",
+                        "T=77s\nsed -i \"s/" + word + "/$T/g\" /etc/nomad.d/server.hcl")))
+                .contains("77s");
+    }
+
+    private static List<Map<String, String>> repositoriesThatLackSomething() {
+        String varied = AGENT.replace("10s", "{{ grace }}");
+        String edit =
+                "- lineinfile: {path: /etc/nomad.d/nomad.hcl, regexp: _grace, line: 'heartbeat_grace = \"77s\"'}\n";
+        return List.of(
+                playbook(TEMPLATE, AGENT.replace("10s", "{{ pillar['the grace'] }}")),
+                playbook(TEMPLATE, AGENT.replace("10s", "{{ lookup('env', 'GRACE') }}")),
+                playbook(TEMPLATE, varied, "staging", "[servers]\ntwo\n"),
+                playbook(TASKS, INSTALL + edit + "  when: ansible_is_slow"),
+                playbook("slow.yml", "- hosts: all\n  tasks:\n  " + edit),
+                Map.of(
+                        "main.tf",
+                        "locals { a = templatefile(\"up.sh\", { text = templatefile(\"n.tpl\", { grace = var.x }) }) }",
+                        "up.sh",
+                        "cat > /etc/nomad.d/nomad.hcl <<EOF\n${text}\nEOF",
+                        "n.tpl",
+                        AGENT.replace("10s", "${grace}")),
+                Map.of(
+                        "main.tf",
+                        "variable \"g\" { default = \"1s\" }\nlocals { a = templatefile(\"n.tpl\", { grace = var.g }) }",
+                        "prod.tfvars",
+                        "g = \"2s\"",
+                        "n.tpl",
+                        AGENT.replace("10s", "${grace}")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("repositoriesThatLackSomething")
+    void oneMessageAsksForAllAndItsAdviceWorks(Map<String, String> files) {
+        String message = String.valueOf(catchThrowable(() -> like(files)).getMessage());
+        Map<String, String> answers = new HashMap<>();
+        Pattern.compile("(?m)^ +(?:--like-var (\\w+)=(\\S+)$|([\\w.]+): \\S+ \\()")
+                .matcher(message)
+                .results()
+                .forEach(found -> answers.put(
+                        found.group(found.group(3) == null ? 1 : 3), found.group(3) == null ? found.group(2) : "77s"));
+
+        assertThat(grace(
+                        files, answers.entrySet().stream().map(Object::toString).toArray(String[]::new)))
+                .as(message)
+                .contains("77s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"roles/nomad/templates/disk.j2", "roles/nomad/files/nomad.service", "group_vars/all.yml"})
+    void aChangedFileThatWasNotReadIsADifference(String file) {
+        String gated = AGENT + "{% if has_disk is defined %}\n{% include 'disk.j2' %}\n{% endif %}";
+        AgentChange change = new AgentChange(
+                like(playbook(TEMPLATE, gated, file, "a: 1")), like(playbook(TEMPLATE, gated, file, "a: 2")));
+
+        assertThat(change.differences()).singleElement().satisfies(one -> {
+            assertThat(one.isRehearsed()).isFalse();
+            assertThat(one.words()).contains(file, "has_disk");
+        });
+    }
+
+    @Test
+    void aJobThatChangesWithASettingIsNoGap() {
+        AgentChange change = new AgentChange(
+                like(playbook("nomad/web.hcl", "job \"a\" {}")),
+                like(playbook("nomad/web.hcl", "job \"b\" {}", TEMPLATE, AGENT.replace("10s", "20s"))));
+
+        assertThat(change.differences()).map(Difference::isRehearsed).containsExactly(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"consul-server.json", "nomad.hcl", "consul/server.hcl"})
+    void aBrokenFileWithAnAgentsNameIsAnError(String name) {
+        assertThatThrownBy(() -> like(Map.of("core.hcl", AGENT, name, "{\n“server”: true\n}")))
+                .hasMessageContaining(name + ":2");
+    }
+
+    @Test
+    void aBraceEndsAListAsInHcl1() {
+        assertThat(grace(Map.of("nomad.hcl", AGENT + "server {\n enabled_schedulers = [\"batch\",\n }\n}")))
+                .contains("10s");
+    }
+}
