@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Finds folders that each hold a cluster of their own, such as {@code prod} beside {@code staging}. */
 final class Environments {
     private static final String USUAL =
-            "(?i)(.*[^a-z])?(prod(uction)?|stag(e|ing)|dev(el(opment)?)?|test(ing)?|qa|uat|local|vagrant)([^a-z].*)?";
+            "(?i)(.*[^a-z])?(prod(uction)?|stag(e|ing)|dev(el(opment)?)?|test(ing)?|qa|uat|local|vagrant|aws|azure|gcp|digitalocean|hetzner)([^a-z].*)?";
 
     private Environments() {}
 

@@ -15,7 +15,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import io.nonet.topology.internal.Hole;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -284,6 +286,13 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
 
     /** A call such as {@code lookup('env', 'X')}. The environment is that of the operator's shell, so only the user can give its values. */
     JsonNode function(String name) {
+        if (signature(name).equals("joiner/1") && isText(argument(0)) && isExact(argument(0))) {
+            return new POJONode(new ArrayDeque<>(List.of(text(""), argument(0))));
+        }
+        // Each call of a joiner but the first gives its text.
+        if (scope.own.get(name) instanceof POJONode joiner && joiner.getPojo() instanceof ArrayDeque<?> texts) {
+            return (JsonNode) (texts.size() > 1 ? texts.remove() : texts.element());
+        }
         String what = Values.print(argument(1));
         if (!signature(name).equals("lookup/2") || Hole.isIn(what)) {
             return unknown(arguments.toArray(JsonNode[]::new));

@@ -248,7 +248,7 @@ final class Playbooks {
         for (String playbook : playbooks) {
             for (JsonNode play : folder.yaml(playbook)) {
                 Values.oneOrMany(play.path("hosts"))
-                        .forEach(hosts -> groups.addAll(List.of(hosts.asText().split("[\\s,:!&]+|\\[.*]", -1))));
+                        .forEach(hosts -> groups.addAll(List.of(hosts.asText().split("[\\s,:&]+|\\[.*]", -1))));
             }
         }
         for (String path : folder.paths()) {
@@ -258,6 +258,14 @@ final class Playbooks {
                     .forEach(found -> groups.add(found.group(found.group(1) == null ? 2 : 1)));
             if (path.contains("group_vars/")) {
                 groups.add(path.replaceFirst("(?s).*group_vars/([^/.]*).*", "$1"));
+            }
+        }
+        // Few hosts are in a group that plays leave out, such as that of a test.
+        for (String group : List.copyOf(groups)) {
+            if (group.startsWith("!") && group.matches(OF_A_KIND)) {
+                groups.add(group.substring(1));
+            } else if (group.startsWith("!")) {
+                groups.remove(group.substring(1));
             }
         }
         groups.removeIf(group -> !group.matches("[\\w-]++") || group.matches("all|localhost"));

@@ -124,7 +124,11 @@ final class Script {
         Matcher tool = MAKER.matcher(ShellWords.withoutSubstitutions(command));
         String place = file + ":" + lines.get(first).number();
         if (module.matches()) {
-            ShellEdits.words(command).forEach(word -> edits.add(new Edit(place, module.group(1), word)));
+            List<String> all = ShellEdits.words(command.replaceAll("[{}]", " "));
+            IntStream.range(1, all.size())
+                    .filter(i -> all.get(i - 1).matches("(path|dest):?"))
+                    .limit(1)
+                    .forEach(i -> edits.add(new Edit(place, module.group(1), all.get(i))));
             return first;
         }
         boolean onlyFillsIn = words.learn(command, text -> ShellWords.expand(text, scope));

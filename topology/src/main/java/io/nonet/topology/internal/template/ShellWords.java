@@ -28,6 +28,10 @@ final class ShellWords {
     private static final Pattern WORD = Pattern.compile(
             "(?<![\\p{L}\\d_])([A-Z][A-Z\\d_]*+(?!\\p{L})|[A-Z]{2}\\w*+|(?<=[=:\\[,][\\s\"]{0,3})[a-z]++_\\w++(?!\"?\\s*+[=:]))");
 
+    /** A line of one of these keys reaches no node, whatever its value. */
+    private static final Pattern OF_THE_SITE =
+            Pattern.compile("\\W*+(encrypt|token|retry_join|[a-z]++_addr)\\b(?!.*\\\\n).*");
+
     private static final Pattern SUBSTITUTION =
             Pattern.compile("(?<![\\w/])s([/|@#,~])((?:(?!\\1).){1,200}+)\\1(.{0,300}?)\\1g?(?=[\"';\\s]|$)");
 
@@ -70,7 +74,7 @@ final class ShellWords {
     /**
      * Notes the words that a command replaces. An ordinary word, such as {@code INFO}, is no placeholder.
      *
-     * @return whether it replaces something, and only placeholders and addresses
+     * @return whether it replaces something, and only placeholders, addresses and keys
      */
     boolean learn(String command, UnaryOperator<String> expand) {
         List<MatchResult> all = SUBSTITUTION.matcher(command).results().toList();
@@ -87,6 +91,8 @@ final class ShellWords {
             } else {
                 String bare = word.replaceAll("[\\\\\"]", "");
                 areHarmless &= bare.matches("[A-Z]++(-[A-Z]++)++|\\d++(\\.\\d++){3}|\\$\\{?\\w++}?|\\{+[\\w .-]++}+")
+                        || (OF_THE_SITE.matcher(bare).matches()
+                                && OF_THE_SITE.matcher(value).matches())
                         || Hole.isAllOf(bare)
                         || MARKED.matcher(bare).matches();
             }

@@ -45,6 +45,7 @@ class TemplateTest {
             JINJA ¦ {{ 'x' if role in ['client', 'both'] else hosts | length // 2 + 1 }} ¦ 2
             JINJA ¦ {{ nothing is defined }} {{ meta.rack is not defined }} ¦ False False
             JINJA ¦ [{% for h in hosts %}"{{ h }}"{% if not loop.last %},{% endif %}{% endfor %}] ¦ ["a","b"]
+            JINJA ¦ {% set c = joiner("-") %}{% for h in hosts %}{{ c() }}{{ h }}{% endfor %} ¦ a-b
             JINJA ¦ {% for k, v in meta.items() %}{{ k }}={{ v }}{% endfor %} ¦ rack=r1
             JINJA ¦ {% set n = three + 2 %}{{ n }}{# no #}{% raw %}{{ ip }}{% endraw %} ¦ 5{{ ip }}
             JINJA ¦ {% if nothing and false %}x{% endif %}{{ nothing or three }} ¦ *
