@@ -108,6 +108,8 @@ class FollowOrRefuseTest {
             up.sh ¦ sudo sed -i 's/10s/77s/' /etc/nomad.d/nomad.hcl
             up.sh ¦ sed -i '/heartbeat_grace/d' $FOLDER/server.hcl
             up.sh ¦ curl -o /etc/nomad.d/more.hcl https://example.com/x
+            up.sh ¦ cat more.txt >> /etc/nomad.d/nomad.hcl
+            up.sh ¦ echo leave_on_interrupt = true >> /etc/nomad.d/nomad.hcl
             main.tf ¦ inline = ["jq .a x > /etc/consul.d/x.json"]
             tasks/main.yml ¦ - lineinfile: path=/etc/nomad.d/nomad.hcl line=x
             """)

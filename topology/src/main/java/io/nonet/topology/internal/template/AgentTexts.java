@@ -192,7 +192,7 @@ public final class AgentTexts {
     }
 
     private Language languageOf(String file) {
-        if (file.endsWith(".tftpl") || folder.text(file).matches("(?s).*%\\{[\\s~]*+(if|for)\\s.*")) {
+        if (file.endsWith(".tftpl") || folder.text(file).matches("(?s).*(%\\{[\\s~]*+(if|for)\\s|\\$\\$\\{).*")) {
             return Language.TERRAFORM;
         }
         return file.matches("(?s).*\\.j2|(.*/)?roles/.*") ? Language.ANSIBLE : Language.JINJA;

@@ -53,7 +53,7 @@ record Edit(String place, String tool, String target) {
                     || names.contains(path)
                     || names.contains(Folder.name(path));
             if (isAgents && Hole.isIn(edit.tool)) {
-                Hole.namesIn(edit.tool).forEach(name -> remarks.ask(name, edit.place, "which file a task installs"));
+                Hole.namesIn(edit.tool).forEach(name -> remarks.ask(name, edit.place, "what it writes"));
             } else if (isAgents && (isWholeFolder || isOfSettings(path))) {
                 remarks.refuse(
                         Remarks.Obstacle.UNFOLLOWED, edit.place + ": " + edit.tool + " writes " + Hole.shown(path));

@@ -104,6 +104,7 @@ final class HostVariables {
                     case "groups" -> groups;
                     case "playbook_dir" -> Values.text("/" + Folder.of(playbook));
                     case "inventory_dir" -> Values.text("/" + besideInventory);
+                    case "ansible_host" -> Values.text(inventory.isAssumed() ? Hole.of(name) : host);
                     case "ansible_managed" -> Values.text("Ansible managed");
                     case "ansible_check_mode" -> Values.truth(false);
                     // A machine is usually called as in the inventory.

@@ -31,7 +31,7 @@ final class Playbooks {
     private static final String PLAYBOOK = "playbook";
 
     private static final String INVENTORY =
-            "(?i)(?!(.*/)?(roles|group_vars|host_vars|templates|files)/)(.*/)?(inventor[^/]*/([^/]*/)?[^/]*|[^/]*(hosts|inventory)[^/]*|[^/]*\\.ini|prod(uction)?|staging)";
+            "(?i)(?!(.*/)?(roles/[^/]*|group_vars|host_vars|templates|files)/)(.*/)?(inventor[^/]*/([^/]*/)?[^/]*|[^/]*(hosts|inventory)[^/]*|[^/]*\\.ini|prod(uction)?|staging)";
     private static final Pattern NAMED_GROUP = Pattern.compile(
             "[\"']([\\w-]++)[\"']\\s++(?:not\\s++)?in\\s++group_names|\\bgroups(?:\\[[\"']|\\.)([\\w-]++)(?!\\()");
 
@@ -47,7 +47,7 @@ final class Playbooks {
         this.folder = folder;
         this.given = given;
         this.remarks = remarks;
-        this.playbooks = folder.below("", "(?!(.*/)?roles/).*\\.ya?ml").stream()
+        this.playbooks = folder.below("", "(?!(.*/)?roles/.*/).*\\.ya?ml").stream()
                 .filter(path -> folder.text(path).contains("hosts:")
                         || folder.text(path).contains("import_playbook:"))
                 .filter(path -> folder.yaml(path).isArray()

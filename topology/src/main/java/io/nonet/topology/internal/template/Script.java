@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 /** Finds the files within a text: the heredocs and {@code echo}s of a shell, also within another file, and the files of cloud-init. Not thread-safe. */
 final class Script {
     private static final Pattern HEREDOC = Pattern.compile("(?<!<)<<[-~]?+\\s*+\\\\?[\"']?([A-Za-z_][\\w-]*+)");
-    private static final Pattern ECHO = Pattern.compile("^(?:sudo\\s++)?echo\\s++(?:-e\\s++)?([\"'])");
+    private static final Pattern ECHO =
+            Pattern.compile("^(?:sudo\\s++)?echo\\s++(?:-e\\s++)?([\"']|(?=\\$\\{?\\w++}?\\s++>))");
     private static final Pattern TARGET =
             Pattern.compile("(?:(>>?)|\\btee\\s++(-a\\s++|--append\\s++)?)\\s*+(?!/dev/|&)([^\\s<>|;]++)");
     private static final Pattern NAMED_TARGET =
@@ -26,8 +27,8 @@ final class Script {
     private static final Pattern BEGINNING =
             Pattern.compile("\\s*+(\\{.*|\"?[\\w.-]++\"?\\s*+(\\{|\"[^\"]*+\"\\s*+\\{|=\\s|=\"|=true|=false).*)");
     /** The programs that make up the text of a file, or fetch it. */
-    private static final Pattern MAKER =
-            Pattern.compile("(?<![\\w./-])(sed|perl|g?awk|jq|yq|printf|grep|tr|patch|ed|hcledit"
+    private static final Pattern MAKER = Pattern.compile(
+            "(?<![\\w./-])(sed|perl|g?awk|jq|yq|printf|echo|cat(?=.*(>>|tee\\s++-a))|grep|tr|patch|ed|hcledit"
                     + "|crudini|python[\\d.]*+|ruby|curl|wget|aws|gsutil|consul-template|gomplate)\\s");
     /** A task of Ansible that no playbook leads to. */
     private static final Pattern MODULE =
@@ -200,11 +201,13 @@ final class Script {
                                 && !HEREDOC.matcher(text).find()))) {
             return false;
         }
-        if (!conditions.isSkipped()) {
-            write(
-                    path,
-                    isRedirected && (">>".equals(target.group(1)) || target.group(2) != null),
-                    words.fill(body, scope));
+        boolean appends = isRedirected && (">>".equals(target.group(1)) || target.group(2) != null);
+        List<Line> filled = words.fill(body, scope);
+        if (appends && !conditions.isSkipped() && Hole.isAllOf(Line.join(filled).strip())) {
+            edits.add(new Edit(
+                    file + ":" + lines.get(first).number(), Line.join(filled).strip(), path));
+        } else if (!conditions.isSkipped()) {
+            write(path, appends, filled);
         }
         return true;
     }
