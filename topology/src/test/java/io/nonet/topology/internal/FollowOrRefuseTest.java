@@ -72,6 +72,17 @@ class FollowOrRefuseTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"/etc/nomad", "/etc/nomad.conf", "/opt/nomad/config/", "'{{ folder }}/nomad.hcl'"})
+    void findsTheFileWhereverItIsInstalled(String path) {
+        assertThat(grace(playbook(
+                        TASKS,
+                        "- template: {src: n.hcl, dest: " + path + "}\n  vars: {grace: 77s}",
+                        "roles/nomad/templates/n.hcl",
+                        AGENT.replace("10s", "{{ grace }}"))))
+                .contains("77s");
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "shell: sed -i s/10s/77s/ /etc/nomad.d/nomad.hcl",
@@ -138,6 +149,11 @@ class FollowOrRefuseTest {
                 playbook(TEMPLATE, AGENT.replace("10s", "{{ lookup('env', 'GRACE') }}")),
                 playbook(TEMPLATE, varied, "staging", "[servers]\ntwo\n"),
                 playbook(TASKS, INSTALL + edit + "  when: ansible_is_slow"),
+                playbook(
+                        TEMPLATE,
+                        varied,
+                        TASKS,
+                        "- set_fact: {grace: '{{ inventory_hostname }}'}\n  run_once: yes\n" + INSTALL),
                 playbook("slow.yml", "- hosts: all\n  tasks:\n  " + edit),
                 Map.of(
                         "main.tf",

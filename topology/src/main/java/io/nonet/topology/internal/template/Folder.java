@@ -32,6 +32,9 @@ final class Folder {
     /** The files of variables and tasks that were needed, and are not YAML. */
     final Set<String> unreadable = new TreeSet<>();
 
+    /** The files of variables that are encrypted, or are not in the folder. */
+    final Set<String> closed = new TreeSet<>();
+
     Folder(Map<String, String> texts) {
         this.texts = new TreeMap<>(texts);
     }
@@ -65,7 +68,11 @@ final class Folder {
 
     /** The map in a file. One that Ansible Vault has encrypted is taken to hold only secrets, and so to be empty. */
     JsonNode variables(String path) {
-        return text(path).startsWith("$ANSIBLE_VAULT") ? Values.map() : tasks(path);
+        if (text(path).startsWith("$ANSIBLE_VAULT")) {
+            closed.add(path);
+            return Values.map();
+        }
+        return tasks(path);
     }
 
     /** The YAML of a file that a playbook needs. */

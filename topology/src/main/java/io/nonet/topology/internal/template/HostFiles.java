@@ -107,7 +107,7 @@ final class HostFiles {
             }
             return;
         }
-        if (task.module().matches("template|copy") && (path.endsWith("/") || path.endsWith(".d"))) {
+        if (task.module().matches("template|copy") && isFolder(path, source)) {
             if (task.module().equals("copy") && copiesFolder(step, source, path.replaceFirst("/$", "") + "/")) {
                 return;
             }
@@ -118,11 +118,28 @@ final class HostFiles {
                 || task.entry().has("run_once")
                 || step.isOn("remote_src")) {
             skip(step, path);
-        } else if (Edit.isOfSettings(path) && task.module().matches("template|copy")) {
+        } else if (task.module().matches("template|copy")
+                && (Edit.isOfSettings(path) || isAgents(step, source, path))) {
             install(step, source, path);
-        } else if (Edit.isOfSettings(path)) {
+        } else if (Edit.isOfSettings(path) || files.containsKey(path)) {
             edit(step, path);
         }
+    }
+
+    private static boolean isFolder(String path, String source) {
+        return path.endsWith("/")
+                || path.endsWith(".d")
+                || (Folder.name(path).matches("(consul|nomad|conf(ig)?|server|client)")
+                        && source.matches(".*\\.(hcl|json)"));
+    }
+
+    /** An agent can be started with a file of any name. */
+    private boolean isAgents(Step step, String source, String path) {
+        return path.matches("(?s).*(consul|nomad).*\\.(conf|config|cfg|nomad)")
+                && step.finder
+                        .apply(source, step.task.module().equals("copy") ? "files/" : "templates/")
+                        .filter(file -> AgentText.hasAgentsKeys(folder.text(file)))
+                        .isPresent();
     }
 
     private void skip(Step step, String path) {

@@ -122,7 +122,9 @@ final class HostRun {
             Optional<String> found = oneOrMany(choices).stream()
                     .flatMap(name -> find(text(name, place), "vars/", place).stream())
                     .findFirst();
-            found.ifPresent(file -> play.own.add(folder.variables(file)));
+            found.ifPresentOrElse(
+                    file -> play.own.add(folder.variables(file)),
+                    () -> folder.closed.add(Hole.shown(text(choices, place))));
             refuseIfUnknown(text(choices, place), found, choices, place);
         }
         entry.path("roles").forEach(call -> publish(call, place));
@@ -224,7 +226,7 @@ final class HostRun {
             if (Task.isNever(entry) || play.hasEnded || isTooMuch(entry, outer)) {
                 continue;
             }
-            TaskPlace place = outer.when(entry).withVariables(entry.path("vars"));
+            TaskPlace place = outer.when(entry).when(onOtherHost(entry)).withVariables(entry.path("vars"));
             if (entry.has("block")) {
                 tasks(entry.path("block"), place.in(place.file()));
                 tasks(entry.path("always"), place.in(place.file()));
@@ -239,6 +241,15 @@ final class HostRun {
                         Hole.of(entry.path("register").asText()));
             }
         }
+    }
+
+    /** Whether this host is the one that runs a block once, or computes a fact for all, is an unknown condition. */
+    private static JsonNode onOtherHost(JsonNode entry) {
+        boolean isBlock = entry.has("block");
+        boolean isUnknown = (entry.has("run_once")
+                        && (isBlock || entry.toString().matches("(?s).*(set_fact|_tasks|_role)\".*\\{\\{.*")))
+                || (isBlock && entry.has("delegate_to"));
+        return isUnknown ? Values.map().put("when", Hole.of("")) : Values.map();
     }
 
     private void task(Task task, TaskPlace place) {

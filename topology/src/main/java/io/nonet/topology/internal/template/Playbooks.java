@@ -94,6 +94,8 @@ final class Playbooks {
         if (!texts.isEmpty()) {
             folder.unreadable.forEach(file -> remarks.refuse(Obstacle.UNFOLLOWED, file + ": it is not YAML"));
             refuseOtherRules();
+            folder.closed.forEach(
+                    file -> remarks.assume("only secrets in " + file + ", which is encrypted or missing"));
         }
         return texts;
     }
