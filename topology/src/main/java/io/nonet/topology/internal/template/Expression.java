@@ -1,6 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import static io.nonet.topology.internal.template.Values.holds;
+import static io.nonet.topology.internal.template.Values.isExact;
 import static io.nonet.topology.internal.template.Values.isUnknown;
 import static io.nonet.topology.internal.template.Values.print;
 import static io.nonet.topology.internal.template.Values.text;
@@ -91,12 +92,14 @@ final class Expression {
             JsonNode first = either();
             if (isJinja && skip("if")) {
                 JsonNode condition = either();
-                return choose(condition, first, skip("else") ? choice() : isPrinted() ? text("") : unknown());
+                return choose(condition, first, skip("else") ? choice() : isPrinted() ? new Values.Loose("") : unknown());
             }
             if (!isJinja && skip("?")) {
                 JsonNode then = choice();
                 require(skip(":"));
-                return TerraformValues.choose(first, then, choice());
+                JsonNode otherwise = choice();
+                JsonNode chosen = TerraformValues.choose(first, then, otherwise);
+                return isUnknown(chosen) ? checked(chosen, List.of(first, then, otherwise)) : chosen;
             }
             return first;
         });
@@ -108,7 +111,9 @@ final class Expression {
     }
 
     static JsonNode choose(JsonNode condition, JsonNode then, JsonNode otherwise) {
-        return holds(condition).map(holds -> holds ? then : otherwise).orElseGet(() -> unknown(condition));
+        return holds(condition)
+                .map(holds -> holds ? then : otherwise)
+                .orElseGet(() -> checked(unknown(condition), List.of(condition)));
     }
 
     private JsonNode either() {
@@ -129,8 +134,12 @@ final class Expression {
 
     /** @param decisive the truth value of one side that makes the other one irrelevant */
     private JsonNode decided(JsonNode first, JsonNode second, boolean decisive) {
-        JsonNode left = isJinja ? first : TerraformValues.condition(first);
-        JsonNode right = isJinja ? second : TerraformValues.condition(second);
+        JsonNode left = isJinja ? first : checked(TerraformValues.condition(first), List.of(first));
+        JsonNode right = isJinja ? second : checked(TerraformValues.condition(second), List.of(second));
+        // Only Jinja is sure to leave out the second side.
+        if (left instanceof Values.Failed || (!isJinja && right instanceof Values.Failed && isExact(second))) {
+            return new Values.Failed();
+        }
         return holds(left)
                 .map(holds -> holds == decisive ? left : right)
                 // Jinja's result is one of both sides, so only that of a condition is known then.
@@ -138,8 +147,19 @@ final class Expression {
                         (isCondition || !isJinja) && right.equals(truth(decisive)) ? right : unknown(left, right));
     }
 
+    /** Marks a result for which the tool may have refused the operands. */
+    private static JsonNode checked(JsonNode result, List<JsonNode> operands) {
+        boolean fails = operands.stream().anyMatch(Values.Failed.class::isInstance)
+                || (isUnknown(result) && operands.stream().allMatch(Values::isExact));
+        return fails ? new Values.Failed() : result;
+    }
+
+    private JsonNode not(JsonNode value) {
+        return checked(Values.not(isJinja ? value : TerraformValues.condition(value)), List.of(value));
+    }
+
     private JsonNode negation() {
-        return isJinja && skip("not") ? Values.not(nested(this::negation)) : comparison();
+        return isJinja && skip("not") ? not(nested(this::negation)) : comparison();
     }
 
     private JsonNode comparison() {
@@ -149,12 +169,9 @@ final class Expression {
         JsonNode left = sum();
         if (skip("not")) {
             require(skip("in"));
-            return Values.not(Python.contains(sum(), left));
+            return not(apply("in", left, sum()));
         }
-        if (skip("in")) {
-            return Python.contains(sum(), left);
-        }
-        return token.matches("[=!<>]=|[<>]") ? Python.apply(next(), left, sum()) : left;
+        return token.matches("[=!<>]=|[<>]|in") ? apply(next(), left, sum()) : left;
     }
 
     private JsonNode sum() {
@@ -173,12 +190,17 @@ final class Expression {
     }
 
     private JsonNode apply(String sign, JsonNode left, JsonNode right) {
-        return isJinja ? Python.apply(sign, left, right) : TerraformValues.apply(sign, left, right);
+        if (sign.equals("in")) {
+            return checked(Python.contains(right, left), List.of(left, right));
+        }
+        return checked(
+                isJinja ? Python.apply(sign, left, right) : TerraformValues.apply(sign, left, right),
+                List.of(left, right));
     }
 
     private JsonNode signed() {
         if (!isJinja && skip("!")) {
-            return Values.not(TerraformValues.condition(nested(this::signed)));
+            return not(nested(this::signed));
         }
         return skip("-") ? apply("*", Values.number(-1), nested(this::signed)) : parts(primary());
     }
@@ -200,8 +222,8 @@ final class Expression {
                             isTest && token.matches("(?i)true|false") ? List.of(primary()) : List.of(),
                             Map.of(),
                             scope);
-            value = limited(isTest ? call.test(name) : call.filter(name));
-            value = isNegated ? Values.not(value) : value;
+            value = limited(checked(isTest ? call.test(name) : call.filter(name), call.operands()));
+            value = isNegated ? not(value) : value;
         }
         return value;
     }
@@ -234,12 +256,15 @@ final class Expression {
             if (next().equals("[")) {
                 JsonNode key = choice();
                 require(skip("]"));
-                value = Values.isExact(key) ? part(value, key) : unknown(key, value);
+                value = isExact(key) ? part(value, key) : checked(unknown(key, value), List.of(key, value));
             } else {
                 String name = next();
-                value = isJinja && skip("(")
-                        ? limited(arguments(value).method(name))
-                        : part(value, name.matches("\\d{1,9}") ? Values.number(Long.parseLong(name)) : text(name));
+                if (isJinja && skip("(")) {
+                    JinjaFunctions call = arguments(value);
+                    value = limited(checked(call.method(name), call.operands()));
+                } else {
+                    value = part(value, name.matches("\\d{1,9}") ? Values.number(Long.parseLong(name)) : text(name));
+                }
             }
         }
         return value;
@@ -248,7 +273,7 @@ final class Expression {
     private JsonNode part(JsonNode whole, JsonNode key) {
         if (isUnknown(whole)) {
             if (!Hole.isAllOf(whole.asText()) || Hole.namesIn(whole.asText()).contains("")) {
-                return unknown(whole);
+                return checked(unknown(whole), List.of(whole));
             }
             String name = Hole.namesIn(whole.asText()).iterator().next() + "." + print(key);
             // The user gives it under the name of its hole.
@@ -266,7 +291,10 @@ final class Expression {
             require(whole.isObject() && key.isTextual() && !(isJinja && METHODS.contains(key.asText())));
             found = whole.path(key.asText());
         }
-        return found.isMissingNode() ? text(Hole.undefined("")) : found;
+        if (found.isMissingNode()) {
+            return isJinja ? text(Hole.undefined("")) : new Values.Failed();
+        }
+        return found;
     }
 
     private JsonNode primary() {
@@ -293,19 +321,30 @@ final class Expression {
                 return inner;
             }
             case "[" -> {
-                return limited(Values.list(items("]")));
+                return collection(Values.list(items("]")));
             }
             case "{" -> {
-                return limited(map());
+                return collection(map());
             }
             default -> {
                 require(word.matches("[A-Za-z_].*"));
                 if (!skip("(")) {
                     return scope.get(word);
                 }
-                return limited(isJinja ? arguments(unknown()).function(word) : TerraformValues.call(word, items(")")));
+                return limited(isJinja ? arguments(unknown()).function(word) : call(word, items(")")));
             }
         }
+    }
+
+    /** Some of Ansible's filters refuse a list or a map with an undefined element. */
+    private JsonNode collection(JsonNode all) {
+        List<JsonNode> items = Values.items(all);
+        return limited(checked(isJinja && items.stream().anyMatch(Values::isUndefined) ? unknown(all) : all, items));
+    }
+
+    private static JsonNode call(String function, List<JsonNode> arguments) {
+        JsonNode result = TerraformValues.call(function, arguments);
+        return TerraformValues.knows(function) ? checked(result, arguments) : result;
     }
 
     private List<JsonNode> items(String closing) {

@@ -91,8 +91,7 @@ final class HostRun {
                     .ifPresentOrElse(
                             file -> plays(outer.when(entry)
                                     .withParameters(entry.path("vars"))
-                                    .in(file)
-                                    .inRole(Folder.of(file), List.of(), List.of())),
+                                    .in(file)),
                             () -> refuseIfOfAgent(name, entry, outer));
         }
     }
@@ -108,6 +107,8 @@ final class HostRun {
                 .collect(Collectors.joining(","));
         if (Hole.isIn(hosts)) {
             play.conditions.addAll(Hole.namesIn(hosts));
+        } else if (!Inventory.understands(hosts)) {
+            play.conditions.add("");
         } else if (!variables.inventory.matches(hosts, host)) {
             if (!hasUnknownGroups || variables.inventory.knowsAll(hosts)) {
                 return;
@@ -480,7 +481,7 @@ final class HostRun {
     private Stream<String> near(String part, TaskPlace place) {
         return Stream.concat(
                 part.equals("tasks/") ? Stream.of(Folder.of(place.file())) : Stream.empty(),
-                Stream.of(place.role(), Folder.of(place.file()), Folder.of(play.file))
+                Stream.concat(place.rolesOutwards(), Stream.of(Folder.of(place.file()), Folder.of(play.file)))
                         .flatMap(near -> Stream.of(near + part, near)));
     }
 
@@ -497,9 +498,11 @@ final class HostRun {
         layers.addAll(place.variables());
         layers.addAll(List.of(included, facts));
         layers.addAll(place.parameters());
-        layers.add(Values.map()
-                .put("role_path", "/" + place.role())
-                .put("role_name", Folder.name(place.role().replaceFirst("/$", ""))));
+        place.rolesOutwards()
+                .findFirst()
+                .ifPresent(role -> layers.add(Values.map()
+                        .put("role_path", "/" + role)
+                        .put("role_name", Folder.name(role.replaceFirst("/$", "")))));
         return new Scope(given, new Scope.Source() {
             @Override
             public Optional<JsonNode> find(String name, Scope scope) {

@@ -3,6 +3,7 @@ package io.nonet.topology.internal.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.Hole;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,6 +29,12 @@ final class Inventory {
     private static final Pattern RANGE = Pattern.compile("(.*?)\\[(\\d{1,4}|[a-z]):(\\d{1,4}|[a-z])](.*)");
     private static final Pattern SLICE = Pattern.compile("([\\w.-]++)\\[(-?\\d{1,5})(?::(\\d{0,5}))?]");
     private static final String OF_A_KIND = "(?i).*(server|client|worker|master|agent|control|manager|leader).*";
+    private static final String UNGROUPED = "ungrouped";
+    /** A line of a host up to its comment, which may begin within a word. */
+    private static final Pattern BEFORE_COMMENT = Pattern.compile("^((?:\"[^\"]*+\"|'[^']*+'|[^#])*+)#.*");
+    /** Python's tuples, and its numbers in other forms than ours. */
+    private static final Pattern RARE_LITERAL = Pattern.compile(
+            "\\(.*|(?=.*\\d)(\\+.*|-?(0[xXoObB]\\w++|(?=.*[_eEjJ])[\\d.][\\d_.]*+([eE][-+]?\\d++)?[jJ]?))");
     private static final int MOST_HOSTS = 10_000;
 
     /** The groups that each host and each group is in. */
@@ -80,7 +87,7 @@ final class Inventory {
     }
 
     private void readIni(String text) {
-        String group = "all";
+        String group = UNGROUPED;
         String part = "";
         for (String line : text.lines()
                 .map(String::strip)
@@ -98,8 +105,9 @@ final class Inventory {
                 String[] sides = (line + (line.contains("=") ? "" : "=")).split("=", 2);
                 variables(groupVariables, group).set(sides[0].strip(), literal(sides[1].strip()));
             } else {
+                String words = BEFORE_COMMENT.matcher(line).replaceFirst("$1").replace("\\", Hole.of(""));
                 for (String host : add(first, group)) {
-                    variables(hostVariables, host).setAll(assignments(line.replaceFirst("\\s#.*", "")));
+                    variables(hostVariables, host).setAll(assignments(words));
                 }
             }
         }
@@ -118,6 +126,9 @@ final class Inventory {
 
     /** A value is Python's if it can be, and else a text, as {@code true} is. */
     private static JsonNode literal(String text) {
+        if (RARE_LITERAL.matcher(text).matches()) {
+            return Values.unknown();
+        }
         String bare = text.replaceAll("\"[^\"]*+\"|'[^']*+'", "1");
         if (!bare.replaceFirst("\\s*+#.*", "").matches("(True|False|None|[-\\d.\\[\\]{}:,\\s]++)++")
                 || bare.matches(".*(\\d\\.\\d++\\.|\\d-).*|[\\d.]++:.*")) {
@@ -212,7 +223,7 @@ final class Inventory {
             Set<String> own = withParents(hosts.getOrDefault(host, Set.of()));
             return Stream.concat(
                             Stream.of("all"),
-                            (own.isEmpty() && !isAssumed ? Set.of("ungrouped") : own)
+                            (own.isEmpty() && !isAssumed ? Set.of(UNGROUPED) : own)
                                     .stream()
                                             .sorted(Comparator.comparingInt(this::depth)
                                                     .thenComparingInt(group -> ofGroup(group)
@@ -243,7 +254,7 @@ final class Inventory {
                     .toList()
                     .forEach(all::add);
         }
-        all.remove("all");
+        all.removeAll(List.of("all", UNGROUPED));
         return Set.copyOf(all);
     }
 
@@ -258,7 +269,7 @@ final class Inventory {
     /** Ansible's variable {@code groups}. */
     JsonNode members() {
         ObjectNode all = Values.map();
-        for (String group : Stream.concat(Stream.of("all"), groups().stream()).toList()) {
+        for (String group : Stream.concat(Stream.of("all", UNGROUPED), groups().stream()).toList()) {
             all.set(group, Values.list(hostsOf(group).stream().map(Values::text).toList()));
         }
         if (isAssumed) {
@@ -273,6 +284,8 @@ final class Inventory {
         return members.computeIfAbsent(group, any -> {
             List<String> all = new ArrayList<>(List.of(group));
             if (group.equals("all")) {
+                all.add(UNGROUPED);
+                all.addAll(children.getOrDefault(group, Set.of()));
                 groups().stream().filter(one -> depth(one) == 1).forEach(all::add);
             }
             Set<String> seen = new HashSet<>(all);
@@ -282,7 +295,9 @@ final class Inventory {
                         .forEach(all::add);
             }
             return all.stream()
-                    .flatMap(one -> listed.getOrDefault(one, Set.of()).stream())
+                    .flatMap(one -> one.equals(UNGROUPED)
+                            ? hosts().stream().filter(host -> groupsOf(host).contains(UNGROUPED))
+                            : listed.getOrDefault(one, Set.of()).stream())
                     .distinct()
                     .toList();
         });
@@ -293,6 +308,13 @@ final class Inventory {
         return parts(pattern)
                 .map(part -> part.replaceAll("^[!&]|\\[.*]$", ""))
                 .allMatch(name -> name.matches("all|localhost") || has(name) || parents.containsKey(name));
+    }
+
+    /** Not so if it has a regular expression, or brackets that are no slice of a group. */
+    static boolean understands(String pattern) {
+        return parts(pattern)
+                .map(part -> part.replaceFirst("^[!&]", ""))
+                .allMatch(part -> part.matches("[^~\\[]*+") || SLICE.matcher(part).matches());
     }
 
     private static Stream<String> parts(String pattern) {
@@ -312,7 +334,7 @@ final class Inventory {
     private boolean names(String part, String host) {
         Matcher slice = SLICE.matcher(part);
         if (slice.matches() && !isAssumed) {
-            List<String> all = hostsOf(slice.group(1));
+            List<String> all = has(slice.group(1)) ? List.of(slice.group(1)) : hostsOf(slice.group(1));
             int from = Math.floorMod(Integer.parseInt(slice.group(2)), Math.max(1, all.size()));
             int to = slice.group(3) == null
                     ? from

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.Hole;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param named the arguments that have names
  */
 record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, JsonNode> named, Scope scope) {
+    private static final Pattern OF_HTML = Pattern.compile("[<>&']");
+
     private JsonNode argument(int index) {
         return index < arguments.size() ? arguments.get(index) : NullNode.getInstance();
     }
@@ -52,6 +55,12 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                 : unknown(Stream.concat(Stream.of(value), arguments.stream()).toArray(JsonNode[]::new));
     }
 
+    List<JsonNode> operands() {
+        return Stream.of(List.of(value), arguments, named.values())
+                .flatMap(Collection::stream)
+                .toList();
+    }
+
     private boolean areArgumentsExact() {
         return Stream.concat(arguments.stream(), named.values().stream()).allMatch(Values::isExact);
     }
@@ -66,20 +75,42 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         }
         if (signature.equals("comment/0")
                 || (signature.equals("comment/1") && argument(0).equals(text("c")))) {
-            String sign = arguments.isEmpty() ? "#" : "//";
-            return text(sign + "\n" + sign + " " + str(value).replace("\n", "\n" + sign + " ") + "\n" + sign);
+            return orUnknown(commented(arguments.isEmpty() ? "#" : "//"));
         }
         if (isUnknown(value) && Hole.isAllOf(value.asText())) {
             return unknown(value);
         }
         if (signature.matches("to_json/0|tojson/0|to_nice_json/([01]|0 indent)")) {
-            return text(Python.json(value, !name.equals("to_json")));
+            return orUnknown(json(name));
         }
         if (isUnknown(value) || !areArgumentsExact() || value.isNull()) {
             return orUnknown(null);
         }
         return orUnknown(
                 value.isArray() ? ofList(signature) : value.isObject() ? ofMap(signature) : ofScalar(signature));
+    }
+
+    private @Nullable JsonNode commented(String sign) {
+        String lines = sign + " " + value.asText().replace("\n", "\n" + sign + " ");
+        return isText(value) ? text(sign + "\n" + lines.replace(sign + " \n", sign + "\n") + "\n" + sign) : null;
+    }
+
+    private @Nullable JsonNode json(String filter) {
+        if (filter.equals("to_nice_json")) {
+            return blanks("indent")
+                    .map(indent -> text(Python.json(value, true, indent)))
+                    .orElse(null);
+        }
+        String json = Python.json(value, filter.equals("tojson"), "");
+        return text(filter.equals("tojson") ? Values.escaped(json, OF_HTML) : json);
+    }
+
+    /** As many as the only argument says, which may have this name. */
+    private Optional<String> blanks(String name) {
+        JsonNode count = named.getOrDefault(name, arguments.isEmpty() ? Values.number(4) : argument(0));
+        return count.isIntegralNumber() && count.asLong() > 0 && count.asLong() < 100
+                ? Optional.of(" ".repeat(count.asInt()))
+                : Optional.empty();
     }
 
     private JsonNode orDefault() {
@@ -115,8 +146,10 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         return switch (signature) {
             case "length/0", "count/0" -> Values.number(text.codePointCount(0, text.length()));
             case "basename/0" -> text(text.substring(text.lastIndexOf('/') + 1));
-            // Blanks before a line mean nothing to an agent.
-            case "indent/0", "indent/1", "indent/0 width" -> value;
+            case "indent/0", "indent/1", "indent/0 width" ->
+                blanks("width")
+                        .map(indent -> text(text.replaceAll("\n(?=[^\n])", "\n" + indent)))
+                        .orElse(null);
             case "split/0" ->
                 list(Stream.of(text.split("\\s+", -1))
                         .filter(word -> !word.isEmpty())
@@ -150,7 +183,8 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                                 && item.isTextual()
                                 && item.asText().matches("[^\\p{Lu}]*+"));
         return switch (signature) {
-            case "list/0", "mandatory/0" -> value;
+            case "mandatory/0" -> value;
+            case "list/0" -> list(items);
             case "length/0", "count/0" -> isWhole ? Values.number(items.size()) : null;
             case "first/0" -> items.isEmpty() ? null : items.get(0);
             case "last/0" -> items.isEmpty() ? null : items.get(items.size() - 1);
@@ -200,8 +234,9 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     }
 
     private static JsonNode pairs(Stream<Map.Entry<String, JsonNode>> entries) {
-        return list(entries.map(entry -> list(List.of(text(entry.getKey()), entry.getValue())))
-                .toList());
+        return new Values.Sequence(
+                entries.<JsonNode>map(entry -> new Values.Sequence(List.of(text(entry.getKey()), entry.getValue())))
+                        .toList());
     }
 
     JsonNode test(String name) {
@@ -227,7 +262,8 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                     case "boolean/0" -> truth(value.isBoolean());
                     case "number/0" -> truth(value.isNumber() || value.isBoolean());
                     case "mapping/0" -> truth(value.isObject());
-                    case "iterable/0", "sequence/0" -> truth(value.isContainerNode() || value.isTextual());
+                    case "iterable/0", "sequence/0" ->
+ value instanceof Values.Sequence ? null : truth(value.isContainerNode() || value.isTextual());
                     case "version/2", "version_compare/2" -> comparedAsVersion();
                     default -> null;
                 });
@@ -256,8 +292,8 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
             return orUnknown(
                     switch (signature) {
                         case "items/0" -> ofMap(signature);
-                        case "keys/0" -> list(Values.keys(value));
-                        case "values/0" -> list(items(value));
+                        case "keys/0" -> new Values.Sequence(Values.keys(value));
+                        case "values/0" -> new Values.Sequence(items(value));
                         case "get/1", "get/2" ->
                             isExact(argument(0)) && isText(argument(0))
                                     ? Optional.ofNullable(value.get(str(argument(0))))
@@ -295,9 +331,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
             case "template" ->
                 scope.source
                         .template(what)
-                        .map(template -> Template.text(template, Language.ANSIBLE, scope))
-                        // Some versions make a list or a map of such a text.
-                        .filter(text -> !text.asText().matches("(?s)[\\[{].*"))
+                        .map(template -> Template.printedValue(template, Language.ANSIBLE, scope))
                         .orElseGet(Values::unknown);
             default -> unknown();
         };

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Does what Ansible's {@code lineinfile}, {@code blockinfile} and {@code replace} do to a file.
@@ -18,8 +19,8 @@ import java.util.stream.IntStream;
  * @param number that of new lines; if it is 0, they get that of the line in their place
  */
 record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
-    private static final Pattern FOLLOWED = Pattern.compile("path|dest|destfile|name|regexp?|line|value|block|content"
-            + "|replace|marker|state|create|insertafter|insertbefore|backup|owner|group|mode|validate");
+    private static final Pattern FOLLOWED =
+ Pattern.compile("path|dest|destfile|name|marker|create|backup|owner|group|mode|validate");
     /** Python and Java read these patterns alike, and none of them can take long. */
     private static final Pattern PLAIN =
             Pattern.compile("(?s)(?!.*(\\(\\?|\\)[*+{]|\\[\\[|&&|\\\\[^\\WsSdDwWb]|\\{,)).{1,200}");
@@ -27,16 +28,10 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
     /** Empty if the task has an argument that is unknown, or is not followed. */
     Optional<List<Line>> result() {
         String pattern = step.text("regexp", "regex");
-        List<String> patterns = List.of(pattern, step.text("insertafter"), step.text("insertbefore"));
-        if (!step.task().arguments().properties().stream()
-                        .allMatch(key -> FOLLOWED.matcher(key.getKey()).matches())
-                || !step.text("state").matches("|present|absent")
-                || !patterns.stream()
-                        .allMatch(one -> one.isEmpty()
-                                || (!Hole.isIn(one) && PLAIN.matcher(one).matches()))) {
-            return Optional.empty();
-        }
         try {
+            if (!step.task().arguments().properties().stream().allMatch(argument -> isFollowed(argument.getKey()))) {
+                return Optional.empty();
+            }
             return switch (step.task().module()) {
                 case "lineinfile" -> line(pattern);
                 case "blockinfile" -> block();
@@ -47,10 +42,33 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
         }
     }
 
+    private boolean isFollowed(String argument) {
+        String text = step.text(argument);
+        return switch (argument) {
+            case "state" -> text.matches("present|absent");
+            case "line", "value", "block", "content", "replace" ->
+                step.value(argument).isTextual() || step.value(argument).isIntegralNumber();
+            case "regexp", "regex", "insertafter", "insertbefore" -> {
+                // Nothing tells whether the file ends with a line feed.
+                String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1).text();
+                yield !Hole.isIn(text)
+                        && PLAIN.matcher(text).matches()
+                        && finding(text).test(last) == Pattern.compile(text).matcher(last).find();
+            }
+            default -> FOLLOWED.matcher(argument).matches();
+        };
+    }
+
+    /** Ansible searches in a line with its line feed. */
+    private static Predicate<String> finding(String pattern) {
+        Pattern compiled = Pattern.compile(pattern);
+        return line -> compiled.matcher(line + "\n").find();
+    }
+
     private Optional<List<Line>> line(String pattern) {
         String line = step.text("line", "value");
         List<Integer> found =
-                pattern.isEmpty() ? List.of() : where(Pattern.compile(pattern).asPredicate());
+                pattern.isEmpty() ? List.of() : where(finding(pattern));
         List<Integer> equal = where(line::equals);
         if (step.text("state").equals("absent")) {
             List<Line> rest = lines;
@@ -95,8 +113,8 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
                             ? List.of(line)
                             : new LineEdits(step, List.of(line), number).with(0, 1, text));
         }
-        boolean spansLines = compiled.matcher(Line.join(lines))
-                .results()
+        boolean spansLines = Stream.of("", Line.join(lines), Line.join(lines) + "\n")
+                .flatMap(text -> compiled.matcher(text).results())
                 .anyMatch(found -> found.group().contains("\n") || found.group().isEmpty());
         return other.contains("\\") || spansLines ? Optional.empty() : Optional.of(all);
     }
@@ -104,12 +122,12 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
     private Optional<Integer> insertion() {
         String before = step.text("insertbefore");
         String pattern = before.isEmpty() ? step.text("insertafter") : before;
-        if (pattern.equals("BOF")) {
+        if (pattern.equals("BOF") && (!before.isEmpty() || step.task().module().equals("lineinfile"))) {
             return Optional.of(0);
         }
         List<Integer> found = pattern.matches("|EOF")
                 ? List.of()
-                : where(Pattern.compile(pattern).asPredicate());
+                : where(finding(pattern));
         if (found.isEmpty()) {
             return Optional.of(lines.size());
         }

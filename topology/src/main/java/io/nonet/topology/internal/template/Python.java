@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -19,14 +20,23 @@ import java.util.stream.Stream;
 
 /** How the values of Jinja are printed, compared and computed with. What Python would refuse is unknown. */
 final class Python {
+    /** The marks of a hole stay. */
+    private static final Pattern NOT_ASCII = Pattern.compile("[^ -~\\u01C1-\\u01C3]");
+
     private Python() {}
 
     /** Python's {@code str}. */
     static String str(JsonNode value) {
+        if (value instanceof Values.Loose && value.asText().isEmpty()) {
+            return unknown().asText();
+        }
         return value.isTextual() ? value.asText() : repr(value);
     }
 
     private static String repr(JsonNode value) {
+        if (value instanceof Values.Sequence) {
+            return unknown(value).asText();
+        }
         if (value.isArray()) {
             return items(value).stream().map(Python::repr).collect(Collectors.joining(", ", "[", "]"));
         }
@@ -56,18 +66,28 @@ final class Python {
         return size < 1e-4 || size >= 1e15 ? unknown().asText() : digits + (digits.contains(".") ? "" : ".0");
     }
 
-    /** As {@code json.dumps} writes it, in one line. */
-    static String json(JsonNode value, boolean sortsKeys) {
-        if (value.isArray()) {
-            return items(value).stream().map(item -> json(item, sortsKeys)).collect(Collectors.joining(", ", "[", "]"));
+    /**
+     * As {@code json.dumps} writes it.
+     *
+     * @param indent the blanks for each level; empty for one line
+     */
+    static String json(JsonNode value, boolean sortsKeys, String indent) {
+        if (value instanceof Values.Loose) {
+            return unknown().asText();
         }
-        if (value.isObject()) {
-            Stream<Map.Entry<String, JsonNode>> entries = value.properties().stream();
-            return (sortsKeys ? entries.sorted(Map.Entry.comparingByKey()) : entries)
-                    .map(entry -> text(entry.getKey()) + ": " + json(entry.getValue(), sortsKeys))
-                    .collect(Collectors.joining(", ", "{", "}"));
+        if (!value.isContainerNode() || value.isEmpty()) {
+            return value.isNumber() ? number(value) : Values.escaped(value.toString(), NOT_ASCII);
         }
-        return value instanceof Values.Loose ? unknown().asText() : value.isNumber() ? number(value) : value.toString();
+        Stream<Map.Entry<String, JsonNode>> entries = value.properties().stream();
+        Stream<String> parts = value.isArray()
+                ? items(value).stream().map(item -> json(item, sortsKeys, indent))
+                : (sortsKeys ? entries.sorted(Map.Entry.comparingByKey()) : entries)
+                        .map(entry -> json(text(entry.getKey()), false, "") + ": "
+                                + json(entry.getValue(), sortsKeys, indent));
+        String inner = indent.isEmpty()
+                ? parts.collect(Collectors.joining(", "))
+                : ("\n" + parts.collect(Collectors.joining(",\n"))).replace("\n", "\n" + indent) + "\n";
+        return value.isArray() ? "[" + inner + "]" : "{" + inner + "}";
     }
 
     static JsonNode apply(String sign, JsonNode left, JsonNode right) {
@@ -75,7 +95,9 @@ final class Python {
             return left.isNull() || right.isNull() ? unknown() : text(str(left) + str(right));
         }
         if (sign.equals("+") && left.isArray() && right.isArray()) {
-            return Values.list(items(left)).addAll(items(right));
+            return left instanceof Values.Sequence || right instanceof Values.Sequence
+                    ? unknown(left, right)
+                    : Values.list(items(left)).addAll(items(right));
         }
         if (sign.equals("+") && isText(left) && isText(right)) {
             return text(left.asText() + right.asText());

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 record Tag(Kind kind, String code, int start) {
     private static final Pattern OF_JINJA = Pattern.compile("\\{[{%]|(?<!\\$)\\{#|<%");
     private static final Pattern OF_TERRAFORM = Pattern.compile("\\$\\$\\{|%%\\{|[$%]\\{");
-    private static final Pattern END_OF_RAW = Pattern.compile("\\{%[-+]?\\s*+endraw\\s*+[-+]?%}");
+    private static final Pattern END_OF_RAW = Pattern.compile("\\{%([-+]?)\\s*+endraw\\s*+([-+]?)%}");
     private static final Pattern STATEMENT = Pattern.compile("(?s)(else if|\\w*+)\\s*+(.*)");
     private static final int LONGEST = 4000;
 
@@ -57,29 +57,44 @@ record Tag(Kind kind, String code, int start) {
                 continue;
             }
             String code = text.substring(openings.end(), stop);
-            String before = text.substring(done, start);
             boolean isTerraform = language == Language.TERRAFORM;
-            String strip = isTerraform ? "~" : "-";
-            // Terraform strips no more than one line.
-            String stripped = isTerraform ? before.replaceFirst("[ \\t\\r]*+\\n?\\z", "") : before.stripTrailing();
-            tags.add(new Tag(Kind.TEXT, code.startsWith(strip) ? stripped : before, done));
-            done = stop + closing.length();
-            if (code.endsWith(strip)) {
-                done = skipBlanks(text, done, isTerraform);
-            } else if (language == Language.ANSIBLE && !opening.equals("{{") && !code.endsWith("+")) {
-                done += text.startsWith("\n", done) ? 1 : 0;
-            }
-            code = code.replaceAll(isTerraform ? "^~|~$" : "^[-+]|[-+]$", "").strip();
+            tags.add(new Tag(Kind.TEXT, before(text.substring(done, start), code, language), done));
             Matcher raw = END_OF_RAW.matcher(text);
-            if (opening.equals("{%") && code.equals("raw") && raw.find(done)) {
-                tags.add(new Tag(Kind.TEXT, text.substring(done, raw.start()), done));
-                done = raw.end() + (language == Language.ANSIBLE && text.startsWith("\n", raw.end()) ? 1 : 0);
-            } else if (!opening.equals("{#")) {
-                tags.add(of(opening, code, start));
+            done = stop + closing.length();
+            if (opening.equals("{%") && code.matches("[-+]?\\s*+raw\\s*+-?") && raw.find(done)) {
+                // The line feed after "raw" stays.
+                done = after(text, done, code, Language.JINJA);
+                tags.add(new Tag(Kind.TEXT, before(text.substring(done, raw.start()), raw.group(1), language), done));
+                done = after(text, raw.end(), raw.group(2), language);
+                continue;
+            }
+            done = after(text, done, code, opening.equals("{{") ? Language.JINJA : language);
+            if (!opening.equals("{#")) {
+                tags.add(of(
+                        opening,
+                        code.replaceAll(isTerraform ? "^~|~$" : "^[-+]|[-+]$", "").strip(),
+                        start));
             }
         }
         tags.add(new Tag(Kind.TEXT, text.substring(done), done));
         return tags;
+    }
+
+    /** What a tag leaves of the text before it. Terraform strips no more than one line. */
+    private static String before(String text, String code, Language language) {
+        if (language == Language.TERRAFORM) {
+            return code.startsWith("~") ? text.replaceFirst("[ \\t\\r]*+\\n?\\z", "") : text;
+        }
+        return code.startsWith("-") ? text.stripTrailing() : text;
+    }
+
+    /** Where the text goes on after a tag that ends here. */
+    private static int after(String text, int end, String code, Language language) {
+        boolean isTerraform = language == Language.TERRAFORM;
+        if (code.endsWith(isTerraform ? "~" : "-")) {
+            return skipBlanks(text, end, isTerraform);
+        }
+        return language == Language.ANSIBLE && !code.endsWith("+") && text.startsWith("\n", end) ? end + 1 : end;
     }
 
     private static int skipBlanks(String text, int from, boolean endsWithLine) {
@@ -145,7 +160,7 @@ record Tag(Kind kind, String code, int start) {
                     yield new Tag(Kind.OTHER, rest, start);
                 }
                 boolean isUnknown =
-                        first.matches("(end)?(with|filter|call)|range") || (kindOf(first) == Kind.OTHER && !isSilent);
+                        first.matches("(end)?(with|filter|call|raw)|range") || (kindOf(first) == Kind.OTHER && !isSilent);
                 yield new Tag(isUnknown ? Kind.UNKNOWN : isSilent ? Kind.SILENT : kindOf(first), rest, start);
             }
         };

@@ -3,6 +3,7 @@ package io.nonet.topology.internal.template;
 import static io.nonet.topology.internal.template.Values.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.Hole;
 import io.nonet.topology.internal.template.Tag.Kind;
@@ -53,16 +54,44 @@ final class Template {
     /** All that a template prints. */
     static JsonNode text(String template, Language language, Scope scope) {
         Map<String, JsonNode> before = new HashMap<>(scope.own);
-        List<Line> lines = fill(Line.of(template), language, scope);
+        List<Line> lines = fill(Line.of(language == Language.TERRAFORM ? template + "\n" : template), language, scope);
         restore(scope, before);
         List<String> conditions = lines.stream()
                 .flatMap(line -> line.conditions().stream())
                 .distinct()
                 .toList();
-        return Values.text(
-                conditions.isEmpty()
-                        ? Line.join(lines) + (template.endsWith("\n") ? "\n" : "")
-                        : conditions.stream().map(Hole::doubtful).collect(Collectors.joining()));
+        if (!conditions.isEmpty()) {
+            return Values.text(conditions.stream().map(Hole::doubtful).collect(Collectors.joining()));
+        }
+        // Ansible gives the result at least the line feeds with which the template ends.
+        String text = Line.join(lines);
+        int lost = language == Language.TERRAFORM ? 0 : lastLineFeeds(template) - lastLineFeeds(text);
+        return Values.text(text + "\n".repeat(Math.max(0, lost)));
+    }
+
+    private static int lastLineFeeds(String text) {
+        int count = 0;
+        while (text.startsWith("\n", text.length() - 1 - count)) {
+            count++;
+        }
+        return count;
+    }
+
+    /** The text of a Jinja template as a value. Since 2.19, Ansible keeps the type if it prints only one value, and has none for nothing. */
+    static JsonNode printedValue(String template, Language language, Scope scope) {
+        JsonNode value = text(template, language, scope);
+        String word = template.contains("{{") ? "(True|False|-?\\d[\\d.]*+)?" : "";
+        if (value.asText().matches(word)) {
+            return new Values.Loose(value.asText());
+        }
+        return value.asText().matches(word + "\n") ? Values.unknown() : inAnyVersion(value, "");
+    }
+
+    /** In a value, unlike in a file, Ansible takes a backslash within double braces as it is. */
+    static boolean hasBackslashInExpression(String text) {
+        return text.contains("\\")
+                && Tag.in(text, Language.ANSIBLE).stream()
+                        .anyMatch(tag -> tag.kind() == Kind.VALUE && tag.code().contains("\\"));
     }
 
     /** A template that is the value of a variable. In Terraform one that is only an expression keeps its type. */
@@ -74,11 +103,17 @@ final class Template {
             return Values.text(text);
         }
         boolean isExpression = tags.size() == 1 && tags.get(0).kind() == Kind.VALUE;
-        JsonNode value =
-                isExpression ? Expression.compute(tags.get(0).code(), language, scope) : text(text, language, scope);
-        return language == Language.TERRAFORM
-                ? value
-                : inAnyVersion(value, isExpression ? tags.get(0).code() : "");
+        if (language == Language.TERRAFORM) {
+            return isExpression ? Expression.compute(tags.get(0).code(), language, scope) : text(text, language, scope);
+        }
+        if (hasBackslashInExpression(text)) {
+            return Values.unknown();
+        }
+        return isExpression
+                ? inAnyVersion(
+                        Expression.compute(tags.get(0).code(), language, scope),
+                        tags.get(0).code())
+                : printedValue(text, language, scope);
     }
 
     /**
@@ -87,7 +122,7 @@ final class Template {
      * @param code empty unless the value is one expression
      */
     private static JsonNode inAnyVersion(JsonNode value, String code) {
-        if (value.isNull()) {
+        if (value.isNull() || value instanceof Values.Sequence) {
             return Values.unknown();
         }
         if (value.isNumber()) {
@@ -116,6 +151,10 @@ final class Template {
                 break;
             }
             List<Integer> parts = tag.opens() ? parts(at, to) : List.of(at);
+            // The tools refuse a block that does not end.
+            if (parts.get(parts.size() - 1) == tags.size()) {
+                output.value("\n" + Hole.of("") + "\n", tag, conditions);
+            }
             switch (tag.kind()) {
                 case TEXT -> output.text(tag, conditions);
                 case VALUE, NAME -> value(tag, conditions);
@@ -154,7 +193,7 @@ final class Template {
         String text;
         if (language == Language.TERRAFORM) {
             text = TerraformValues.print(value).asText();
-        } else if (tag.kind() == Kind.NAME || (value.isNull() && language == Language.ANSIBLE)) {
+        } else if (tag.kind() == Kind.NAME || value.isTextual() || (value.isNull() && language == Language.ANSIBLE)) {
             text = print(value);
         } else {
             text = Python.str(value);
@@ -208,6 +247,9 @@ final class Template {
         Map<String, JsonNode> before = new HashMap<>(scope.own);
         Set<String> conditions = new HashSet<>(outer);
         List<Round> rounds = new ArrayList<>();
+        Map<String, JsonNode> within = setLater(parts.get(parts.size() - 1));
+        within.putAll(before);
+        restore(scope, within);
         for (Round round : isUsual ? rounds(loop, all) : List.of(new Round(Map.of(), all))) {
             scope.own.putAll(round.variables);
             JsonNode isThere = isUsual && loop.group(4) != null && all.isContainerNode()
@@ -219,7 +261,7 @@ final class Template {
         }
         for (int i = 0; i < rounds.size() && scope.allows(1); i++) {
             // What a round sets is gone after it.
-            restore(scope, before);
+            restore(scope, within);
             scope.own.putAll(rounds.get(i).variables);
             if (language != Language.TERRAFORM) {
                 scope.own.put("loop", position(i, rounds.size()));
@@ -231,20 +273,32 @@ final class Template {
             conditions.addAll(own);
             run(parts.get(0) + 1, parts.get(1), own);
         }
-        restore(scope, before);
+        restore(scope, within);
         if (parts.size() > 2
                 && rounds.stream().allMatch(round -> Values.holds(round.isThere).isEmpty())) {
             run(parts.get(1) + 1, parts.get(2), conditions);
-            restore(scope, before);
         }
+        restore(scope, before);
+    }
+
+    /** Within a loop, Jinja may take a variable as undefined that the template sets after it. */
+    private Map<String, JsonNode> setLater(int end) {
+        Map<String, JsonNode> variables = new HashMap<>();
+        tags.stream()
+                .skip(end)
+                .filter(tag -> tag.kind() == Kind.SET && scope.allows(1))
+                .forEach(tag -> variables.put(tag.code().replaceFirst("(?s)\\W.*", ""), Values.text(Hole.doubtful(""))));
+        return variables;
     }
 
     /** @param isThere unknown if the round may not take place */
     private record Round(Map<String, JsonNode> variables, JsonNode isThere) {}
 
     private static JsonNode position(int index, int length) {
-        return Values.map()
-                .put("index", index + 1)
+        ObjectNode position = Values.map();
+        List.of("previtem", "nextitem", "depth", "depth0").forEach(name -> position.put(name, Hole.doubtful("")));
+        return position.put("index", index + 1)
+                .put("revindex0", length - index - 1)
                 .put("index0", index)
                 .put("revindex", length - index)
                 .put("length", length)

@@ -30,6 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class TerraformValues {
     private static final Pattern COLLECTION = Pattern.compile("(?s)(list|map)\\((.*)\\)");
 
+    private static final Pattern OF_HTML = Pattern.compile("[<>&\\u2028\\u2029]");
+    private static final Pattern FUNCTIONS = Pattern.compile("jsonencode|merge|concat|coalesce|join|(non)?sensitive"
+            + "|to(string|bool|number|list|map)|floor|lower|upper|trimspace|chomp|length|indent|(starts|ends)with|split"
+            + "|replace|distinct|sort|contains|keys|values|lookup");
+
     private TerraformValues() {}
 
     /** As a text. */
@@ -79,7 +84,9 @@ final class TerraformValues {
             case "bool" -> condition(value);
             // Terraform finds one type for all elements, which changes none if all are texts.
             case "list", "map", "list(any)", "map(any)" ->
-                items(value).stream().allMatch(JsonNode::isTextual) ? value : unknown();
+                (type.startsWith("list") ? value.isArray() : value.isObject()) && hasOnlyTexts(value)
+                        ? value
+                        : unknown();
             default -> value.isObject() && type.startsWith("object(") ? object(value, type) : unknown();
         };
     }
@@ -143,6 +150,10 @@ final class TerraformValues {
         if (sign.matches("[-+*/%]") && !(isBinary(one) && isBinary(other))) {
             return unknown();
         }
+        // Terraform has a negative zero.
+        if (sign.matches("[*/]") && one.signum() * other.signum() == 0 && one.signum() + other.signum() < 0) {
+            return unknown();
+        }
         try {
             return switch (sign) {
                 case "+" -> number(one.add(other));
@@ -165,8 +176,12 @@ final class TerraformValues {
         return one.isNumber() && other.isNumber() ? print(one).equals(print(other)) : one.equals(other);
     }
 
+    static boolean knows(String function) {
+        return FUNCTIONS.matcher(function).matches();
+    }
+
     static JsonNode call(String name, List<JsonNode> arguments) {
-        JsonNode result = arguments.isEmpty() ? null : known(name, arguments);
+        JsonNode result = arguments.isEmpty() || !knows(name) ? null : known(name, arguments);
         return result != null ? result : unknown(arguments.toArray(JsonNode[]::new));
     }
 
@@ -174,7 +189,7 @@ final class TerraformValues {
         JsonNode first = arguments.get(0);
         JsonNode last = arguments.get(arguments.size() - 1);
         if (name.equals("jsonencode") && arguments.size() == 1) {
-            return first.isTextual() && Hole.isAllOf(first.asText()) ? null : text(json(first));
+            return first.isTextual() && Hole.isAllOf(first.asText()) ? null : text(Values.escaped(json(first), OF_HTML));
         }
         if (name.equals("merge") && arguments.stream().allMatch(JsonNode::isObject)) {
             return HostVariables.merged(arguments);
@@ -221,8 +236,8 @@ final class TerraformValues {
             case "trimspace/1" -> text(text.strip());
             case "chomp/1" -> text(text.replaceFirst("(\\r?\\n)+\\z", ""));
             case "length/1" -> first.isTextual() && text.matches("[ -~]*+") ? Values.number(text.length()) : null;
-            // Blanks before a line mean nothing to an agent.
-            case "indent/2" -> first.isNumber() ? text(texts.get(1)) : null;
+            case "indent/2" ->
+                text.matches("\\d\\d?") ? text(texts.get(1).replace("\n", "\n" + " ".repeat(first.asInt()))) : null;
             case "startswith/2" -> truth(text.startsWith(texts.get(1)));
             case "endswith/2" -> truth(text.endsWith(texts.get(1)));
             case "split/2" ->

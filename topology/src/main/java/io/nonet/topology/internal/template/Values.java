@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -103,10 +104,18 @@ final class Values {
         return value.isContainerNode() ? value.toString() : value.asText();
     }
 
+    /** A text of JSON in which these characters are written by their numbers. */
+    static String escaped(String json, Pattern characters) {
+        return characters.matcher(json).replaceAll(found -> found.group()
+                .chars()
+                .mapToObj("\\\\u%04x"::formatted)
+                .collect(Collectors.joining()));
+    }
+
     /** Whether all of it is known, also the type of each part. */
     static boolean isExact(JsonNode value) {
         return value.isContainerNode()
-                ? items(value).stream().allMatch(Values::isExact)
+                ? !(value instanceof Sequence) && items(value).stream().allMatch(Values::isExact)
                 : !isUnknown(value) && !(value instanceof Loose);
     }
 
@@ -114,7 +123,26 @@ final class Values {
         return holds(value).map(holds -> truth(!holds)).orElseGet(() -> unknown(value));
     }
 
-    /** A number or a truth value that some versions of Ansible turn into its text, and others do not. It prints alike in all. */
+    /** The unknown result of known operands. The tool may have refused them, so nothing that is made of it is known. */
+    static final class Failed extends TextNode {
+        private static final long serialVersionUID = 1;
+
+        Failed() {
+            super(Hole.of(""));
+        }
+    }
+
+    /** A tuple of Python, or a view of a map. It has the elements of a list, but is not printed or compared like one. */
+    @SuppressWarnings("unchecked") // ArrayNode narrows the result of deepCopy.
+    static final class Sequence extends ArrayNode {
+        private static final long serialVersionUID = 1;
+
+        Sequence(List<JsonNode> items) {
+            super(JsonNodeFactory.instance, new ArrayList<>(items));
+        }
+    }
+
+    /** A number, a truth value or none, which some versions of Ansible turn into its text, and others do not. It prints alike in all. */
     static final class Loose extends TextNode {
         private static final long serialVersionUID = 1;
 

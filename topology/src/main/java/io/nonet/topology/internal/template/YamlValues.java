@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -78,16 +79,18 @@ final class YamlValues {
         if (start.getEventId() == Event.ID.SequenceStart) {
             return items;
         }
-        ObjectNode map = Values.map();
+        // The keys of merged maps come first. Own keys override them, and an earlier map overrides a later one.
+        List<JsonNode> layers = new ArrayList<>();
+        ObjectNode own = Values.map();
         for (int i = 0; i < items.size(); i += 2) {
             if (items.get(i).asText().equals("<<")) {
-                Values.oneOrMany(items.get(i + 1)).forEach(base -> base.properties()
-                        .forEach(entry -> map.putIfAbsent(entry.getKey(), entry.getValue())));
+                Values.oneOrMany(items.get(i + 1)).forEach(base -> layers.add(0, base));
             } else {
-                map.set(items.get(i).asText(), items.get(i + 1));
+                own.set(items.get(i).asText(), items.get(i + 1));
             }
         }
-        return map;
+        layers.add(own);
+        return HostVariables.merged(layers);
     }
 
     private static JsonNode scalar(ScalarEvent scalar) {
