@@ -6,6 +6,7 @@ import static io.nonet.topology.internal.template.Values.print;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.template.Roles.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +50,7 @@ final class HostRun {
         final List<JsonNode> defaults = new ArrayList<>();
         final List<JsonNode> own = new ArrayList<>();
         final List<JsonNode> ofRoles = new ArrayList<>();
-        final Set<List<Object>> rolesRun = new HashSet<>();
+        final Set<List<JsonNode>> rolesRun = new HashSet<>();
         final List<Runnable> handlers = new ArrayList<>();
         /** Those under which it has not ended. */
         final Set<String> conditions = new TreeSet<>();
@@ -125,8 +126,10 @@ final class HostRun {
             found.ifPresent(file -> play.own.add(folder.variables(file)));
             refuseIfUnknown(text(choices, place), found, choices, place);
         }
-        entry.path("roles").forEach(call -> publish(call, place));
-        Stream.of("pre_tasks", "tasks", "post_tasks").forEach(part -> publishImports(entry.path(part), place));
+        entry.path("roles").forEach(call -> load(call, place).ifPresent(this::publish));
+        entry.path("roles")
+                .forEach(call -> load(call, place).ifPresent(role -> publishImportsOf(role, Values.map(), place)));
+        Stream.of("pre_tasks", "post_tasks", "tasks").forEach(part -> publishImports(entry.path(part), place));
         play.handlers.add(() -> handlers(entry.path("handlers"), place));
         tasks(entry.path("pre_tasks"), place);
         entry.path("roles").forEach(call -> listedRole(call, place));
@@ -152,66 +155,113 @@ final class HostRun {
     }
 
     /** Gives the whole play the variables of a role. */
-    private void publish(JsonNode call, TaskPlace place) {
-        play.roles.find(text(Roles.nameIn(call), place)).ifPresent(role -> {
-            play.defaults.addAll(play.roles.variables(role, "defaults", "main"));
-            play.ofRoles.addAll(play.roles.variables(role, "vars", "main"));
+    private void publish(Role role) {
+        play.defaults.addAll(List.of(role.neededDefaults(), role.defaults()));
+        play.ofRoles.addAll(List.of(role.neededVariables(), role.variables()));
+    }
+
+    /** Ansible publishes an imported role when it loads the tasks that import it, before any of them runs. */
+    private void publishImports(JsonNode list, TaskPlace place) {
+        for (JsonNode entry : list) {
+            Stream.of("block", "rescue", "always").forEach(part -> publishImports(entry.path(part), place));
+            Task.of(entry)
+                    .filter(task -> task.module().startsWith("import_") && !isTooMuch(entry, place))
+                    .ifPresent(task -> publishImport(task, place));
+        }
+    }
+
+    private void publishImport(Task task, TaskPlace outer) {
+        TaskPlace place = outer.withVariables(task.entry().path("vars"));
+        if (task.module().equals("import_role")) {
+            load(Values.map(), task.arguments(), place).ifPresent(role -> {
+                publishImportsOf(role, task.arguments(), place);
+                publish(role);
+            });
+        } else {
+            find(text(task.argument("file", "free_form"), place), "tasks/", place)
+                    .ifPresent(file -> publishImports(folder.tasks(file), place.in(file)));
+        }
+    }
+
+    private void publishImportsOf(Role role, JsonNode arguments, TaskPlace outer) {
+        TaskPlace place = outer.inRole(role);
+        for (JsonNode call : play.roles.dependencies(role.folder())) {
+            load(call, place)
+                    .filter(other -> !isTooMuch(call, place))
+                    .ifPresent(other -> publishImportsOf(other, Values.map(), place));
+        }
+        firstTasks(role, entryPoint(arguments, "tasks_from", outer))
+                .ifPresent(file -> publishImports(folder.tasks(file), place.in(file)));
+    }
+
+    private Optional<Role> load(JsonNode call, TaskPlace place) {
+        return load(call, Values.map().set("name", Roles.nameIn(call)), place);
+    }
+
+    private Optional<Role> load(JsonNode call, JsonNode arguments, TaskPlace place) {
+        return play.roles
+                .find(text(arguments.path("name"), place))
+                .map(role -> play.roles.read(
+                        role,
+                        call,
+                        entryPoint(arguments, "defaults_from", place),
+                        entryPoint(arguments, "vars_from", place)));
+    }
+
+    private Optional<String> firstTasks(Role role, String name) {
+        return folder.below(role.folder() + "tasks/", Pattern.quote(name) + "(\\.ya?ml)?").stream()
+                .findFirst();
+    }
+
+    /** A role in {@code roles} or in {@code dependencies} runs once in a play, unless its call differs. Its dependencies decide for themselves. */
+    private void listedRole(JsonNode call, TaskPlace outer) {
+        if (Task.isNever(call)) {
+            return;
+        }
+        TaskPlace inner = outer.when(call);
+        enter(call, load(call, inner), text(Roles.nameIn(call), inner), inner).ifPresent(role -> {
+            boolean allowsDuplicates = play.roles
+                    .meta(role.folder())
+                    .filter(file -> folder.yaml(file).path("allow_duplicates").asBoolean())
+                    .isPresent();
+            if (allowsDuplicates || !play.rolesRun.contains(Roles.identityOf(call))) {
+                conditions(inner.inRole(role)).ifPresent(any -> play.rolesRun.add(Roles.identityOf(call)));
+                role(role, call, "main", inner);
+            }
         });
     }
 
-    private void publishImports(JsonNode list, TaskPlace place) {
-        for (JsonNode entry : list) {
-            Task.of(entry)
-                    .filter(task -> task.module().equals("import_role"))
-                    .ifPresent(task -> publish(task.arguments(), place));
-            publishImports(entry.path("block"), place);
+    /** Follows {@code include_role} or {@code import_role}. */
+    private void calledRole(Task task, TaskPlace place) {
+        Optional<Role> found = load(Values.map(), task.arguments(), place);
+        if (task.module().equals("include_role")) {
+            found.ifPresent(role -> publishImportsOf(role, task.arguments(), place));
+            found.filter(role -> task.argument("public").asBoolean()).ifPresent(this::publish);
         }
+        enter(task.entry(), found, text(task.argument("name"), place), place)
+                .ifPresent(role -> role(role, task.entry(), entryPoint(task.arguments(), "tasks_from", place), place));
     }
 
-    /** A role in {@code roles} or in {@code dependencies} runs once in a play, unless its call differs. */
-    private void listedRole(JsonNode call, TaskPlace place) {
-        List<Object> key = List.of(
-                Roles.nameIn(call), Roles.parametersIn(call), call.path("vars"), call.path("when"), call.path("tags"));
-        if (!Task.isNever(call) && !play.rolesRun.contains(key)) {
-            TaskPlace inner = place.when(call).withParameters(Roles.parametersIn(call));
-            role(call, Values.map().set("name", Roles.nameIn(call)), call.path("vars"), inner);
-            if (conditions(inner).isPresent() && !allowsDuplicates(call, place)) {
-                play.rolesRun.add(key);
-            }
-        }
-    }
-
-    private boolean allowsDuplicates(JsonNode call, TaskPlace place) {
-        return play.roles
-                .find(text(Roles.nameIn(call), place))
-                .flatMap(play.roles::meta)
-                .filter(file -> folder.yaml(file).path("allow_duplicates").asBoolean())
-                .isPresent();
-    }
-
-    /** @param arguments those of {@code include_role} */
-    private void role(JsonNode entry, JsonNode arguments, JsonNode own, TaskPlace outer) {
-        String name = text(arguments.path("name"), outer);
-        Optional<String> found = play.roles.find(name);
+    /** Runs the roles that one depends on. Empty if it cannot be followed. */
+    private Optional<Role> enter(JsonNode entry, Optional<Role> found, String name, TaskPlace outer) {
         if (found.isEmpty() || isTooMuch(entry, outer)) {
             refuseIfOfAgent(name, entry, outer);
-            return;
+            return Optional.empty();
         }
-        String role = found.get();
-        TaskPlace place = outer.inRole(
-                        role,
-                        play.roles.variables(role, "defaults", entryPoint(arguments, "defaults_from", outer)),
-                        play.roles.variables(role, "vars", entryPoint(arguments, "vars_from", outer)))
-                .withVariables(own);
-        play.roles
-                .meta(role)
-                .ifPresent(meta -> play.roles.dependencies(role).forEach(call -> listedRole(call, place.in(meta))));
-        String first = entryPoint(arguments, "tasks_from", outer);
-        Optional<String> file = folder.below(role + "tasks/", Pattern.quote(first) + "(\\.ya?ml)?").stream()
-                .findFirst();
+        Role role = found.get();
+        play.roles.meta(role.folder()).ifPresent(meta -> play.roles
+                .dependencies(role.folder())
+                .forEach(call -> listedRole(call, outer.inRole(role).in(meta))));
+        return found;
+    }
+
+    /** @param first the name of its file of tasks */
+    private void role(Role role, JsonNode entry, String first, TaskPlace outer) {
+        TaskPlace place = outer.inRole(role);
+        Optional<String> file = firstTasks(role, first);
         file.ifPresent(path -> tasks(folder.tasks(path), place.in(path)));
         refuseIfUnknown(first, file, entry, outer);
-        folder.below(role, "handlers/main\\.ya?ml")
+        folder.below(role.folder(), "handlers/main\\.ya?ml")
                 .forEach(path -> play.handlers.add(() -> handlers(folder.tasks(path), place.in(path))));
     }
 
@@ -245,8 +295,7 @@ final class HostRun {
         if (task.module().equals("import_tasks")) {
             include(task, place);
         } else if (task.module().equals("import_role")) {
-            publish(task.arguments(), place);
-            role(task.entry(), task.arguments(), task.entry().path("vars"), place);
+            calledRole(task, place);
         } else if (CHANGES_THE_RUN.matcher(task.module()).matches() || HostFiles.mayWrite(task)) {
             for (TaskPlace round : rounds(task, place)) {
                 if (!isTooMuch(task.entry(), round)) {
@@ -354,12 +403,7 @@ final class HostRun {
                         .forEach(fact -> set(facts, fact.getKey(), asFact(fact.getValue()), conditions, place));
             }
             case "include_vars" -> includeVariables(task, place, conditions);
-            case "include_role" -> {
-                if (task.argument("public").asBoolean()) {
-                    publish(task.arguments(), place);
-                }
-                role(task.entry(), task.arguments(), Values.map(), decided);
-            }
+            case "include_role" -> calledRole(task, decided);
             case "include_tasks" -> include(task, decided);
             case "include" -> include(task, decided.withParameters(task.arguments()));
             case "group_by" -> hasUnknownGroups = true;
@@ -428,7 +472,12 @@ final class HostRun {
         TaskPlace inner = Hole.isIn(name) ? place.when(Values.map().put("when", Hole.of(Hole.namesIn(name)))) : place;
         found.stream()
                 .filter(file -> !Hole.isIn(name) || (!file.equals(place.file()) && !file.matches(".*/main\\.ya?ml")))
-                .forEach(file -> tasks(folder.tasks(file), inner.in(file)));
+                .forEach(file -> {
+                    if (!task.module().equals("import_tasks")) {
+                        publishImports(folder.tasks(file), inner.in(file));
+                    }
+                    tasks(folder.tasks(file), inner.in(file));
+                });
         if (found.isEmpty() && !Hole.isIn(name)) {
             refuseIfOfAgent(name, task.entry(), place);
         }
@@ -491,13 +540,13 @@ final class HostRun {
 
     private Scope scope(TaskPlace place) {
         List<JsonNode> layers = new ArrayList<>(play.defaults);
-        layers.addAll(place.defaults());
+        layers.addAll(place.allDefaults());
         layers.addAll(variables.of(host, play.file));
         layers.addAll(play.own);
         layers.addAll(play.ofRoles);
-        layers.addAll(place.variables());
+        layers.addAll(place.allVariables());
         layers.addAll(List.of(included, facts));
-        layers.addAll(place.parameters());
+        layers.addAll(place.allParameters());
         place.rolesOutwards()
                 .findFirst()
                 .ifPresent(role -> layers.add(Values.map()

@@ -113,10 +113,12 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
                             ? List.of(line)
                             : new LineEdits(step, List.of(line), number).with(0, 1, text));
         }
-        boolean spansLines = Stream.of("", Line.join(lines), Line.join(lines) + "\n")
+        boolean spansLines = Stream.of(Line.join(lines), Line.join(lines) + "\n")
                 .flatMap(text -> compiled.matcher(text).results())
                 .anyMatch(found -> found.group().contains("\n") || found.group().isEmpty());
-        return other.contains("\\") || spansLines ? Optional.empty() : Optional.of(all);
+        // Only Python finds the beginning of a line at the end of a file.
+        boolean matchesNothing = Pattern.compile(pattern).matcher("").find();
+        return other.contains("\\") || spansLines || matchesNothing ? Optional.empty() : Optional.of(all);
     }
 
     private Optional<Integer> insertion() {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +21,16 @@ final class Roles {
     private final Folder folder;
     private final String playbook;
     private final Map<String, Optional<String>> folders = new HashMap<>();
+    private final Map<String, JsonNode> needed = new HashMap<>();
+
+    /** A role as it is called, with its own variables and with those of the roles that it depends on. */
+    record Role(
+            String folder,
+            JsonNode call,
+            JsonNode defaults,
+            JsonNode variables,
+            JsonNode neededDefaults,
+            JsonNode neededVariables) {}
 
     Roles(Folder folder, String playbook) {
         this.folder = folder;
@@ -34,6 +44,11 @@ final class Roles {
     static JsonNode parametersIn(JsonNode call) {
         ObjectNode parameters = HostVariables.merged(List.of(call));
         return parameters.remove(KEYWORDS);
+    }
+
+    /** Ansible takes two calls as one if these parts are equal. */
+    static List<JsonNode> identityOf(JsonNode call) {
+        return List.of(nameIn(call), parametersIn(call), call.path("vars"), call.path("when"), call.path("tags"));
     }
 
     /** Beside the playbook or above it, or else anywhere, since {@code roles_path} may lead there. */
@@ -62,28 +77,43 @@ final class Roles {
                 .orElse(List.of());
     }
 
-    /**
-     * The variables of the roles that one depends on, and then its own.
-     *
-     * @param part {@code defaults} or {@code vars}
-     * @param name of its own file, which is usually {@code main}
-     */
-    List<JsonNode> variables(String role, String part, String name) {
-        List<JsonNode> layers = new ArrayList<>();
-        for (String other : needed(role, new LinkedHashSet<>(List.of(role)))) {
-            layers.addAll(HostVariables.read(folder, other + part + "/", "main"));
-        }
-        layers.addAll(HostVariables.read(folder, role + part + "/", name.replaceFirst("\\.ya?ml$", "")));
-        return layers;
+    /** With the files of these names in {@code defaults} and in {@code vars}, which are usually {@code main}. */
+    Role read(String role, JsonNode call, String defaults, String variables) {
+        return new Role(
+                role,
+                call,
+                own(role, "defaults", defaults),
+                own(role, "vars", variables),
+                needed(role, "defaults"),
+                needed(role, "vars"));
     }
 
-    private List<String> needed(String role, Set<String> seen) {
-        List<String> all = new ArrayList<>();
+    private JsonNode own(String role, String part, String name) {
+        return HostVariables.merged(HostVariables.read(folder, role + part + "/", name.replaceFirst("\\.ya?ml$", "")));
+    }
+
+    /** The variables of the roles that one depends on. Of equal calls, the last one counts for defaults, and the first for the others. */
+    private JsonNode needed(String role, String part) {
+        // This ends a circle of roles.
+        if (needed.putIfAbsent(role + part, Values.map()) == null) {
+            List<JsonNode> layers = new ArrayList<>();
+            for (JsonNode call : part.equals("vars") ? distinctCalls(role, new HashSet<>()) : dependencies(role)) {
+                find(nameIn(call).asText())
+                        .ifPresent(other -> layers.addAll(List.of(needed(other, part), own(other, part, "main"))));
+            }
+            needed.put(role + part, HostVariables.merged(layers));
+        }
+        return needed.getOrDefault(role + part, Values.map());
+    }
+
+    /** Each comes after those that it depends on. */
+    private List<JsonNode> distinctCalls(String role, Set<List<JsonNode>> seen) {
+        List<JsonNode> all = new ArrayList<>();
         for (JsonNode call : dependencies(role)) {
-            find(nameIn(call).asText()).filter(seen::add).ifPresent(other -> {
-                all.addAll(needed(other, seen));
-                all.add(other);
-            });
+            if (seen.add(identityOf(call))) {
+                find(nameIn(call).asText()).ifPresent(other -> all.addAll(distinctCalls(other, seen)));
+                all.add(call);
+            }
         }
         return all;
     }

@@ -1,7 +1,10 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.internal.template.Roles.Role;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -9,54 +12,70 @@ import java.util.stream.Stream;
  * Where a task of a playbook stands, with what it inherits from the roles, blocks and includes around it. In each list the innermost comes
  * last.
  *
- * @param roles their folders
- * @param defaults those of the roles
- * @param variables those of the roles, the blocks and the task, which {@code set_fact} overrides
- * @param parameters those of roles and includes, and the items of loops, which override {@code set_fact}
+ * @param variables those of the blocks and the task, which {@code set_fact} overrides
+ * @param parameters those of includes, and the items of loops, which override {@code set_fact}
  * @param conditions Ansible computes them anew for each task. One that it computed for an include is here as its result
  */
 record TaskPlace(
         String file,
-        List<String> roles,
-        List<JsonNode> defaults,
+        List<Role> roles,
         List<JsonNode> variables,
         List<JsonNode> parameters,
         List<JsonNode> conditions,
         int depth) {
     static TaskPlace of(String playbook) {
-        return new TaskPlace(playbook, List.of(), List.of(), List.of(), List.of(), List.of(), 0);
+        return new TaskPlace(playbook, List.of(), List.of(), List.of(), List.of(), 0);
     }
 
     /** The folders of the roles, the innermost first. */
     Stream<String> rolesOutwards() {
-        return IntStream.range(0, roles.size()).mapToObj(i -> roles.get(roles.size() - 1 - i));
+        return IntStream.range(0, roles.size()).mapToObj(i -> roles.get(roles.size() - 1 - i).folder());
     }
 
     TaskPlace in(String otherFile) {
-        return new TaskPlace(otherFile, roles, defaults, variables, parameters, conditions, depth + 1);
+        return new TaskPlace(otherFile, roles, variables, parameters, conditions, depth + 1);
     }
 
-    TaskPlace inRole(String other, List<JsonNode> itsDefaults, List<JsonNode> itsVariables) {
-        return new TaskPlace(
-                file,
-                joined(roles, List.of(other)),
-                joined(defaults, itsDefaults),
-                joined(variables, itsVariables),
-                parameters,
-                conditions,
-                depth + 1);
+    TaskPlace inRole(Role role) {
+        return new TaskPlace(file, joined(roles, List.of(role)), variables, parameters, conditions, depth + 1);
+    }
+
+    /** In these three lists, a later map overrides the earlier ones. */
+    List<JsonNode> allDefaults() {
+        List<JsonNode> layers = new ArrayList<>();
+        innermost().ifPresent(role -> layers.add(role.neededDefaults()));
+        roles.forEach(role -> layers.add(role.defaults()));
+        return layers;
+    }
+
+    List<JsonNode> allVariables() {
+        List<JsonNode> layers = new ArrayList<>();
+        roles.forEach(role -> layers.addAll(List.of(role.call().path("vars"), role.variables())));
+        innermost()
+                .ifPresent(role -> layers.addAll(List.of(
+                        role.neededVariables(), role.variables(), role.call().path("vars"))));
+        return joined(layers, variables);
+    }
+
+    List<JsonNode> allParameters() {
+        return joined(
+                roles.stream().map(role -> Roles.parametersIn(role.call())).toList(), parameters);
+    }
+
+    private Optional<Role> innermost() {
+        return roles.stream().reduce((outer, inner) -> inner);
     }
 
     TaskPlace withVariables(JsonNode more) {
-        return new TaskPlace(file, roles, defaults, joined(variables, List.of(more)), parameters, conditions, depth);
+        return new TaskPlace(file, roles, joined(variables, List.of(more)), parameters, conditions, depth);
     }
 
     TaskPlace withParameters(JsonNode more) {
-        return new TaskPlace(file, roles, defaults, variables, joined(parameters, List.of(more)), conditions, depth);
+        return new TaskPlace(file, roles, variables, joined(parameters, List.of(more)), conditions, depth);
     }
 
     TaskPlace withConditions(List<JsonNode> all) {
-        return new TaskPlace(file, roles, defaults, variables, parameters, all, depth);
+        return new TaskPlace(file, roles, variables, parameters, all, depth);
     }
 
     /** Adds the conditions of a task, a block or the call of a role. */

@@ -2,7 +2,6 @@ package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.HclText;
 import io.nonet.topology.internal.Hole;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.regex.Pattern;
 /** Computes the values with which Terraform renders a template: those of defaults, of files of values, and of a module's callers. */
 final class TerraformCalls {
     private static final Pattern HEREDOC = Pattern.compile("(?s)<<-?+(\\w++)\\R(.*\\n)\\s*+\\1");
+    private static final Pattern INDENT = Pattern.compile("(?m)^(?<!~}\\n)([ \\t]*+)(?=\\S)([$%]\\{~)?");
     private static final int DEEPEST = 6;
     private static final int MOST_CALLERS = 26;
 
@@ -99,13 +99,22 @@ final class TerraformCalls {
         };
     }
 
+    /** Terraform strips at each tilde first. So a line after one keeps its blanks, and one that begins with one has none. */
+    private static String unindented(String text) {
+        int least = INDENT.matcher(text)
+                .results()
+                .mapToInt(found -> found.group(2) == null ? found.group(1).length() : 0)
+                .min()
+                .orElse(0);
+        return INDENT.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group().substring(least)));
+    }
+
     private static JsonNode compute(String code, Scope scope) {
         Matcher heredoc = HEREDOC.matcher(code);
         if (heredoc.matches()) {
             return Template.text(
-                    code.startsWith("<<-")
-                            ? Line.join(Line.of(heredoc.group(2))).stripIndent() + "\n"
-                            : heredoc.group(2),
+                    code.startsWith("<<-") ? unindented(heredoc.group(2)) : heredoc.group(2),
                     Language.TERRAFORM,
                     scope);
         }

@@ -19,7 +19,7 @@ class EditCheck {
     @Test
     void anEditThatWeFollowLeavesWhatAnsibleLeaves(@TempDir Path folder) throws Exception {
         Oracle oracle = new Oracle();
-        Grammar grammar = new Grammar("edits.txt", oracle.random);
+        Grammar grammar = new Grammar("edits.txt", 3, oracle.random);
         List<Case> cases = new ArrayList<>();
         List<String> tasks = new ArrayList<>();
         for (int i = 0; i < CASES; i++) {

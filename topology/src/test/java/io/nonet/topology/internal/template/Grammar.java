@@ -17,9 +17,12 @@ final class Grammar {
     private static final Pattern REFERENCE = Pattern.compile("<([a-z]++)>");
 
     private final Map<String, List<String>> rules = new HashMap<>();
+    private final int leastDepth;
     private final Random random;
 
-    Grammar(String resource, Random random) {
+    /** @param leastDepth how many rules may at least lie within each other */
+    Grammar(String resource, int leastDepth, Random random) {
+        this.leastDepth = leastDepth;
         this.random = random;
         Oracle.resource(resource)
                 .lines()
@@ -30,7 +33,7 @@ final class Grammar {
     }
 
     String make(String rule) {
-        return make(rule, 2 + random.nextInt(3)).replace('⏎', '\n').replace("∅", "");
+        return make(rule, leastDepth + random.nextInt(3)).replace('⏎', '\n').replace("∅", "");
     }
 
     /** At the given depth it takes a choice that refers to no rule, if there is one. */

@@ -51,7 +51,7 @@ class JinjaCheck {
     @Test
     void whatWeKnowOfATemplateIsWhatAnsiblePrints(@TempDir Path folder) throws Exception {
         Oracle oracle = new Oracle();
-        Grammar grammar = new Grammar("jinja.txt", oracle.random);
+        Grammar grammar = new Grammar("jinja.txt", 2, oracle.random);
         ObjectNode variables = (ObjectNode) YamlValues.read(VARIABLES);
         ObjectNode own = Values.map();
         Map<String, String> files = new HashMap<>(PARTS);

@@ -42,7 +42,7 @@ class PlaybookCheck {
             """;
 
     private final Oracle oracle = new Oracle();
-    private final Grammar grammar = new Grammar("playbooks.txt", oracle.random);
+    private final Grammar grammar = new Grammar("playbooks.txt", 10, oracle.random);
     private int count;
     private int cases;
 

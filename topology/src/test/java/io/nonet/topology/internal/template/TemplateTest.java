@@ -24,7 +24,12 @@ class TemplateTest {
             three: 3
             role: server
             hosts: [a, b]
-            meta: {rack: r1}
+            meta: &meta {rack: r1}
+            merged: {own: 1, <<: *meta}
+            escaped: '{{ hosts | join("\\n") }}'
+            empty: "{% if not is_on %}x{% endif %}"
+            folded: >
+              {{ three }}
             grace: "{{ three * 10 }}s"
             again: "{{ again }}"
             secret: !vault |
@@ -51,6 +56,12 @@ class TemplateTest {
             JINJA ¦ a = {% if nothing %}1{% else %}2{% endif %} ¦ a = *
             JINJA ¦ {{ secret | default('1s') }} {{ again }} {{ lookup('pipe', 'id') }} ¦ * * *
             JINJA ¦ {{ GetInterfaceIP "eth0" }} <%= @three %> {{ .role }} ¦ * 3 server
+            ANSIBLE ¦ {{ merged | list | join }} {{ 'é' | to_json }} ¦ rackown "\\u00e9"
+            ANSIBLE ¦ {{ meta | dictsort | join }} {{ hosts | comment }} {{ [1 + 'a'] | length }} ¦ * * *
+            ANSIBLE ¦ {{ escaped }} ({{ empty }}) {{ empty | to_json }} {{ folded }} ¦ * () * *
+            ANSIBLE ¦ {% for h in hosts %}{{ role | default('none') }}{% endfor %}{% set role = 1 %} ¦ **
+            ANSIBLE ¦ {% raw %}a {%- endraw -%} b ¦ ab
+            TERRAFORM ¦ ${jsonencode("<")} ${1.5 || is_on} ${length([meta.missing])} ¦ "\\u003c" * *
             TERRAFORM ¦ ${is_on ? "${three}s" : "no"} $${kept} ¦ 3s ${kept}
             TERRAFORM ¦ %{ for i, h in hosts ~} ${i}${h}%{ endfor } ${join("-", hosts)} ¦ 0a1b a-b
             TERRAFORM ¦ %{ if !is_on || three > 3 }x%{ else }y%{ endif } ${file("/etc/passwd")} ¦ y *
