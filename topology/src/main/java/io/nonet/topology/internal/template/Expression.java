@@ -92,7 +92,8 @@ final class Expression {
             JsonNode first = either();
             if (isJinja && skip("if")) {
                 JsonNode condition = either();
-                return choose(condition, first, skip("else") ? choice() : isPrinted() ? new Values.Loose("") : unknown());
+                return choose(
+                        condition, first, skip("else") ? choice() : isPrinted() ? new Values.Loose("") : unknown());
             }
             if (!isJinja && skip("?")) {
                 JsonNode then = choice();
@@ -215,6 +216,8 @@ final class Expression {
                 whole.append('.').append(next());
             }
             String name = Task.shortName(whole.toString());
+            // Jinja would take such a word as the argument of a test.
+            require(!isTest || !token.matches("is|if|in|not"));
             JinjaFunctions call = skip("(")
                     ? arguments(value)
                     : new JinjaFunctions(

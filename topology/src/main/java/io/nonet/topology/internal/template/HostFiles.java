@@ -173,7 +173,8 @@ final class HostFiles {
         Optional<String> file = step.finder.apply(source, isTemplate ? "templates/" : "files/");
         boolean isInline = step.task.argument("content").isTextual();
         if ((file.isEmpty() && !isInline)
-                || Template.hasBackslashInExpression(step.task.argument("content").asText())
+                || Template.hasBackslashInExpression(
+                        step.task.argument("content").asText())
                 || step.task.arguments().toString().matches("(?s).*\"\\w+_(string|blocks)\":.*")) {
             if (Hole.isIn(source) && !Hole.namesIn(source).contains("")) {
                 String place = folder.place(step.file, step.task.entry());

@@ -393,9 +393,7 @@ final class HostRun {
     }
 
     private void run(Task task, TaskPlace place, Set<String> conditions) {
-        TaskPlace decided = place.withConditions(
-                        conditions.isEmpty() ? List.of() : List.of(Values.text(Hole.of(conditions))))
-                .withParameters(task.entry().path("vars"));
+        TaskPlace decided = place.included(task.entry(), conditions);
         switch (task.module()) {
             case "set_fact" -> {
                 JsonNode values = HostVariables.filled(task.arguments(), scope(place));

@@ -35,6 +35,7 @@ final class Inventory {
     /** Python's tuples, and its numbers in other forms than ours. */
     private static final Pattern RARE_LITERAL = Pattern.compile(
             "\\(.*|(?=.*\\d)(\\+.*|-?(0[xXoObB]\\w++|(?=.*[_eEjJ])[\\d.][\\d_.]*+([eE][-+]?\\d++)?[jJ]?))");
+
     private static final int MOST_HOSTS = 10_000;
 
     /** The groups that each host and each group is in. */
@@ -269,7 +270,8 @@ final class Inventory {
     /** Ansible's variable {@code groups}. */
     JsonNode members() {
         ObjectNode all = Values.map();
-        for (String group : Stream.concat(Stream.of("all", UNGROUPED), groups().stream()).toList()) {
+        for (String group :
+                Stream.concat(Stream.of("all", UNGROUPED), groups().stream()).toList()) {
             all.set(group, Values.list(hostsOf(group).stream().map(Values::text).toList()));
         }
         if (isAssumed) {
@@ -314,7 +316,8 @@ final class Inventory {
     static boolean understands(String pattern) {
         return parts(pattern)
                 .map(part -> part.replaceFirst("^[!&]", ""))
-                .allMatch(part -> part.matches("[^~\\[]*+") || SLICE.matcher(part).matches());
+                .allMatch(
+                        part -> part.matches("[^~\\[]*+") || SLICE.matcher(part).matches());
     }
 
     private static Stream<String> parts(String pattern) {

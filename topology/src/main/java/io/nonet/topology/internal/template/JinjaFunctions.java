@@ -263,7 +263,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                     case "number/0" -> truth(value.isNumber() || value.isBoolean());
                     case "mapping/0" -> truth(value.isObject());
                     case "iterable/0", "sequence/0" ->
- value instanceof Values.Sequence ? null : truth(value.isContainerNode() || value.isTextual());
+                        value instanceof Values.Sequence ? null : truth(value.isContainerNode() || value.isTextual());
                     case "version/2", "version_compare/2" -> comparedAsVersion();
                     default -> null;
                 });
@@ -295,7 +295,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                         case "keys/0" -> new Values.Sequence(Values.keys(value));
                         case "values/0" -> new Values.Sequence(items(value));
                         case "get/1", "get/2" ->
-                            isExact(argument(0)) && isText(argument(0))
+                            isExact(argument(0)) && isText(argument(0)) && !isUndefined(argument(1))
                                     ? Optional.ofNullable(value.get(str(argument(0))))
                                             .orElse(argument(1))
                                     : null;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
     private static final Pattern FOLLOWED =
- Pattern.compile("path|dest|destfile|name|marker|create|backup|owner|group|mode|validate");
+            Pattern.compile("path|dest|destfile|name|marker|create|backup|owner|group|mode|validate");
     /** Python and Java read these patterns alike, and none of them can take long. */
     private static final Pattern PLAIN =
             Pattern.compile("(?s)(?!.*(\\(\\?|\\)[*+{]|\\[\\[|&&|\\\\[^\\WsSdDwWb]|\\{,)).{1,200}");
@@ -53,7 +53,8 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
                 String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1).text();
                 yield !Hole.isIn(text)
                         && PLAIN.matcher(text).matches()
-                        && finding(text).test(last) == Pattern.compile(text).matcher(last).find();
+                        && finding(text).test(last)
+                                == Pattern.compile(text).matcher(last).find();
             }
             default -> FOLLOWED.matcher(argument).matches();
         };
@@ -67,8 +68,7 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
 
     private Optional<List<Line>> line(String pattern) {
         String line = step.text("line", "value");
-        List<Integer> found =
-                pattern.isEmpty() ? List.of() : where(finding(pattern));
+        List<Integer> found = pattern.isEmpty() ? List.of() : where(finding(pattern));
         List<Integer> equal = where(line::equals);
         if (step.text("state").equals("absent")) {
             List<Line> rest = lines;
@@ -127,9 +127,7 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
         if (pattern.equals("BOF") && (!before.isEmpty() || step.task().module().equals("lineinfile"))) {
             return Optional.of(0);
         }
-        List<Integer> found = pattern.matches("|EOF")
-                ? List.of()
-                : where(finding(pattern));
+        List<Integer> found = pattern.matches("|EOF") ? List.of() : where(finding(pattern));
         if (found.isEmpty()) {
             return Optional.of(lines.size());
         }

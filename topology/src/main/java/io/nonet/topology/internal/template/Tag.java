@@ -72,7 +72,8 @@ record Tag(Kind kind, String code, int start) {
             if (!opening.equals("{#")) {
                 tags.add(of(
                         opening,
-                        code.replaceAll(isTerraform ? "^~|~$" : "^[-+]|[-+]$", "").strip(),
+                        code.replaceAll(isTerraform ? "^~|~$" : "^[-+]|[-+]$", "")
+                                .strip(),
                         start));
             }
         }
@@ -159,8 +160,8 @@ record Tag(Kind kind, String code, int start) {
                 if (first.matches("(end)?(block|autoescape)|do|import|from")) {
                     yield new Tag(Kind.OTHER, rest, start);
                 }
-                boolean isUnknown =
-                        first.matches("(end)?(with|filter|call|raw)|range") || (kindOf(first) == Kind.OTHER && !isSilent);
+                boolean isUnknown = first.matches("(end)?(with|filter|call|raw)|range")
+                        || (kindOf(first) == Kind.OTHER && !isSilent);
                 yield new Tag(isUnknown ? Kind.UNKNOWN : isSilent ? Kind.SILENT : kindOf(first), rest, start);
             }
         };

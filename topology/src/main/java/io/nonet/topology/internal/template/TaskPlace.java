@@ -1,10 +1,12 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.internal.Hole;
 import io.nonet.topology.internal.template.Roles.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,7 +31,8 @@ record TaskPlace(
 
     /** The folders of the roles, the innermost first. */
     Stream<String> rolesOutwards() {
-        return IntStream.range(0, roles.size()).mapToObj(i -> roles.get(roles.size() - 1 - i).folder());
+        return IntStream.range(0, roles.size())
+                .mapToObj(i -> roles.get(roles.size() - 1 - i).folder());
     }
 
     TaskPlace in(String otherFile) {
@@ -81,6 +84,18 @@ record TaskPlace(
     /** Adds the conditions of a task, a block or the call of a role. */
     TaskPlace when(JsonNode entry) {
         return withConditions(joined(conditions, Values.oneOrMany(entry.path("when"))));
+    }
+
+    /**
+     * The place of what a task includes. Its own conditions are decided by now, but those of the blocks and roles around it are not.
+     *
+     * @param missing the variables without which it is unknown whether the task runs
+     */
+    TaskPlace included(JsonNode entry, Set<String> missing) {
+        List<JsonNode> outer = conditions.subList(
+                0, conditions.size() - Values.oneOrMany(entry.path("when")).size());
+        return withConditions(missing.isEmpty() ? outer : joined(outer, List.of(Values.text(Hole.of(missing)))))
+                .withParameters(entry.path("vars"));
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {

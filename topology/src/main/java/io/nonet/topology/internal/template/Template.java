@@ -287,7 +287,8 @@ final class Template {
         tags.stream()
                 .skip(end)
                 .filter(tag -> tag.kind() == Kind.SET && scope.allows(1))
-                .forEach(tag -> variables.put(tag.code().replaceFirst("(?s)\\W.*", ""), Values.text(Hole.doubtful(""))));
+                .forEach(
+                        tag -> variables.put(tag.code().replaceFirst("(?s)\\W.*", ""), Values.text(Hole.doubtful(""))));
         return variables;
     }
 

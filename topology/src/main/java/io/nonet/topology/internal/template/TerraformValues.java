@@ -189,7 +189,9 @@ final class TerraformValues {
         JsonNode first = arguments.get(0);
         JsonNode last = arguments.get(arguments.size() - 1);
         if (name.equals("jsonencode") && arguments.size() == 1) {
-            return first.isTextual() && Hole.isAllOf(first.asText()) ? null : text(Values.escaped(json(first), OF_HTML));
+            return first.isTextual() && Hole.isAllOf(first.asText())
+                    ? null
+                    : text(Values.escaped(json(first), OF_HTML));
         }
         if (name.equals("merge") && arguments.stream().allMatch(JsonNode::isObject)) {
             return HostVariables.merged(arguments);

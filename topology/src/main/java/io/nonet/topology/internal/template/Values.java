@@ -106,10 +106,10 @@ final class Values {
 
     /** A text of JSON in which these characters are written by their numbers. */
     static String escaped(String json, Pattern characters) {
-        return characters.matcher(json).replaceAll(found -> found.group()
-                .chars()
-                .mapToObj("\\\\u%04x"::formatted)
-                .collect(Collectors.joining()));
+        return characters
+                .matcher(json)
+                .replaceAll(found ->
+                        found.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
     }
 
     /** Whether all of it is known, also the type of each part. */

@@ -52,9 +52,12 @@ class EditCheck {
     /** Empty if an edit is not followed. */
     private static Optional<String> edited(Path path, String text, String edits) {
         Folder folder = new Folder(Map.of(
-                "hosts", "[all]\none",
-                "first", text,
-                "site.yml", playbook("{copy: {src: first, dest: " + path + "}}, " + edits)));
+                "hosts",
+                "[all]\none",
+                "first",
+                text,
+                "site.yml",
+                playbook("{copy: {src: first, dest: " + path + "}}, " + edits)));
         HostVariables variables = new HostVariables(folder, Inventory.read(folder, List.of("hosts")), "");
         HostFiles files = new HostFiles(folder);
         new HostRun(folder, variables, "one", Map.of(), files).playbook("site.yml");

@@ -71,7 +71,8 @@ class JinjaCheck {
         }
         own.properties().removeIf(entry -> entry.getValue().asText().isEmpty());
         files.put("own.json", own.put("count", cases.size()).toString());
-        files.putAll(Map.of("variables.yml", VARIABLES, "site.yml", PLAYBOOK, ".actions/render.py", Oracle.resource("render.py")));
+        files.putAll(Map.of(
+                "variables.yml", VARIABLES, "site.yml", PLAYBOOK, ".actions/render.py", Oracle.resource("render.py")));
         Oracle.write(folder, files);
 
         Oracle.ansible(folder, "one,");
@@ -79,7 +80,8 @@ class JinjaCheck {
         JsonNode results =
                 new ObjectMapper().readTree(folder.resolve("results.json").toFile());
         for (int i = 0; i < cases.size(); i++) {
-            oracle.compare(cases.get(i).source, cases.get(i).ours, results.get(i).asText(Oracle.REFUSED));
+            oracle.compare(
+                    cases.get(i).source, cases.get(i).ours, results.get(i).asText(Oracle.REFUSED));
         }
         oracle.assertAgreement("Jinja", CASES, 40);
     }

@@ -117,7 +117,7 @@ final class Oracle {
                 .formatted(kind, SEED, known, cases, differences.size());
         System.out.println(summary);
         String shown = differences.entrySet().stream()
-.map(difference -> difference.getValue() + difference.getKey())
+                .map(difference -> difference.getValue() + difference.getKey())
                 .sorted(Comparator.comparing(String::length))
                 .limit(MOST_SHOWN)
                 .collect(Collectors.joining("\n"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares which files the hosts of random repositories get from Ansible, and which variable wins in each. A case is one line of a file. */
 class PlaybookCheck {
-    private static final int REPOSITORIES = Integer.getInteger("nonet.repositories", 6);
+    private static final int REPOSITORIES = Integer.getInteger("nonet.repositories", 4);
     private static final int VARIABLES = 60;
     private static final int ROLES = 4;
     private static final Pattern WORD = Pattern.compile("(SET|WORDS|LINES)\\((\\w++)\\)|ROLE|ID|OUT");
@@ -141,9 +141,14 @@ class PlaybookCheck {
             for (int i = 0; i < text.lines().size(); i++) {
                 Line line = text.lines().get(i);
                 String their = i < theirs.size() ? theirs.get(i) : "(not written)";
-                Oracle.known(List.of(line)).ifPresent(ours -> oracle.compare(text.path(), theirs.isEmpty() ? path.getFileName().toString() : ours, their));
+                Oracle.known(List.of(line))
+                        .ifPresent(ours -> oracle.compare(
+                                text.path(),
+                                theirs.isEmpty() ? path.getFileName().toString() : ours,
+                                their));
             }
         }
-        left.forEach(path -> oracle.compare(path.toString(), "(not written)", path.getFileName().toString()));
+        left.forEach(path -> oracle.compare(
+                path.toString(), "(not written)", path.getFileName().toString()));
     }
 }

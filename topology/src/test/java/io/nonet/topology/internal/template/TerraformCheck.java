@@ -56,8 +56,8 @@ class TerraformCheck {
 
     @Test
     void whatWeKnowOfATemplateIsWhatOpenTofuPrints(@TempDir Path folder) throws Exception {
-        JsonNode values = valuesOf(
-                "a.tftpl", Map.of("main.tf", "locals {\n a = templatefile(\"a.tftpl\", " + VALUES + ")\n}"));
+        JsonNode values =
+                valuesOf("a.tftpl", Map.of("main.tf", "locals {\n a = templatefile(\"a.tftpl\", " + VALUES + ")\n}"));
         Map<String, String> files = new HashMap<>();
         List<Case> cases = new ArrayList<>();
         List<String> numbers = new ArrayList<>();
@@ -74,7 +74,8 @@ class TerraformCheck {
         JsonNode results = outputs(folder, files).path("all").path("value");
 
         for (int i = 0; i < cases.size(); i++) {
-            oracle.compare(cases.get(i).source, cases.get(i).ours, results.get(i).asText());
+            oracle.compare(
+                    cases.get(i).source, cases.get(i).ours, results.get(i).asText());
         }
         oracle.assertAgreement("Terraform templates", TEMPLATES, 40);
     }
