@@ -23,7 +23,7 @@ final class Folder {
     private final SortedMap<String, String> texts;
     private final Map<String, JsonNode> yaml = new HashMap<>();
 
-    private final Map<JsonNode, Integer> lines = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, Integer> lines = new IdentityHashMap<>();
     private final Map<String, Pattern> patterns = new HashMap<>();
     private final Map<String, Boolean> setByTasks = new HashMap<>();
 

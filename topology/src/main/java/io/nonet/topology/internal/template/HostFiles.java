@@ -143,8 +143,9 @@ final class HostFiles {
     }
 
     private void remove(String path, Set<String> conditions) {
-        for (String key : List.copyOf(files.keySet())) {
-            AgentText text = files.get(key);
+        for (Map.Entry<String, AgentText> file : Map.copyOf(files).entrySet()) {
+            String key = file.getKey();
+            AgentText text = file.getValue();
             if ((text.path() + "/").startsWith(path.replaceFirst("/$", "") + "/")) {
                 files.compute(
                         key, (any, old) -> conditions.isEmpty() ? null : text.with(under(text.lines(), conditions)));

@@ -151,7 +151,7 @@ final class TerraformValues {
             return unknown();
         }
         // Terraform has a negative zero.
-        if (sign.matches("[*/]") && one.signum() * other.signum() == 0 && one.signum() + other.signum() < 0) {
+        if (sign.matches("[*/]") && one.signum() + other.signum() == -1) {
             return unknown();
         }
         try {
@@ -173,7 +173,7 @@ final class TerraformValues {
     }
 
     private static boolean areEqual(JsonNode one, JsonNode other) {
-        return one.isNumber() && other.isNumber() ? print(one).equals(print(other)) : one.equals(other);
+        return (one.isNumber() && other.isNumber()) ? print(one).equals(print(other)) : one.equals(other);
     }
 
     static boolean knows(String function) {

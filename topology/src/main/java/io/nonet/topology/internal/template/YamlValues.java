@@ -28,10 +28,10 @@ final class YamlValues {
 
     private final Iterator<Event> events;
     private final Map<String, JsonNode> anchors = new HashMap<>();
-    private final Map<JsonNode, Integer> lines;
+    private final IdentityHashMap<JsonNode, Integer> lines;
     private long repeated;
 
-    private YamlValues(String text, Map<JsonNode, Integer> lines) {
+    private YamlValues(String text, IdentityHashMap<JsonNode, Integer> lines) {
         this.lines = lines;
         events = new Parse(LoadSettings.builder().build()).parseString(text).iterator();
     }
@@ -41,8 +41,8 @@ final class YamlValues {
         return read(text, new IdentityHashMap<>());
     }
 
-    /** @param lines gets the line in which each part begins */
-    static JsonNode read(String text, Map<JsonNode, Integer> lines) {
+    /** The same, which also notes the line in which each part begins. */
+    static JsonNode read(String text, IdentityHashMap<JsonNode, Integer> lines) {
         try {
             YamlValues reader = new YamlValues(text, lines);
             while (reader.events.hasNext()) {
