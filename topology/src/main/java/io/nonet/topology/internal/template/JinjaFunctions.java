@@ -102,7 +102,8 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                     .orElse(null);
         }
         String json = Python.json(value, filter.equals("tojson"), "");
-        return text(filter.equals("tojson") ? Values.escaped(json, OF_HTML) : json);
+        // Jinja's own filter gives markup, which only prints like a text.
+        return filter.equals("tojson") ? new Values.Loose(Values.escaped(json, OF_HTML)) : text(json);
     }
 
     /** As many as the only argument says, which may have this name. */
@@ -327,11 +328,12 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         return switch (Task.shortName(Values.print(argument(0)))) {
             case "env" ->
                 scope.given(what).map(given -> text(Values.print(given))).orElseGet(() -> text(Hole.of(what)));
-            case "vars" -> scope.get(what);
+            case "vars" -> scope.withoutOwn(() -> scope.get(what));
             case "template" ->
                 scope.source
                         .template(what)
-                        .map(template -> Template.printedValue(template, Language.ANSIBLE, scope))
+                        .map(template ->
+                                scope.withoutOwn(() -> Template.printedValue(template, Language.ANSIBLE, scope)))
                         .orElseGet(Values::unknown);
             default -> unknown();
         };

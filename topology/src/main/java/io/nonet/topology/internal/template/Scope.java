@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** The variables of one template on one kind of machine. It limits the work, since a template may loop or refer to itself. Not thread-safe. */
 final class Scope {
@@ -69,15 +70,22 @@ final class Scope {
         if (!reading.add(name)) {
             return Optional.of(Values.text(Hole.of(name)));
         }
-        // The value of a variable does not see those of the template that uses it.
+        try {
+            return withoutOwn(() -> source.find(name, this)).map(value -> named(value, name));
+        } finally {
+            reading.remove(name);
+        }
+    }
+
+    /** Neither the value of a variable nor a lookup sees the variables of the template that uses it. */
+    <T> T withoutOwn(Supplier<T> value) {
         Map<String, JsonNode> hidden = new HashMap<>(own);
         own.clear();
         try {
-            return source.find(name, this).map(value -> named(value, name));
+            return value.get();
         } finally {
             own.clear();
             own.putAll(hidden);
-            reading.remove(name);
         }
     }
 

@@ -128,7 +128,7 @@ final class Template {
         if (value.isNumber()) {
             return code.matches("\\w++") && !code.matches("\\d++") ? value : new Values.Loose(Python.str(value));
         }
-        if (!Python.isText(value) || code.matches("(?s).*\\|\\s*+(string|to_json|to_nice_json)")) {
+        if (!value.isTextual() || code.matches("(?s).*\\|\\s*+(string|to_json|to_nice_json)")) {
             return value;
         }
         if (value.asText().matches("True|False")) {

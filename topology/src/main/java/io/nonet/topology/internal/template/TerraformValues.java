@@ -117,6 +117,10 @@ final class TerraformValues {
     /** The two results of a condition get one type. */
     static JsonNode choose(JsonNode condition, JsonNode then, JsonNode otherwise) {
         JsonNode chosen = Expression.choose(condition(condition), then, otherwise);
+        if (chosen.isContainerNode() && (isUnknown(then) || isUnknown(otherwise))) {
+            boolean mayFail = then instanceof Values.Failed || otherwise instanceof Values.Failed;
+            return (hasOnlyTexts(chosen) && !mayFail) ? chosen : unknown(then, otherwise);
+        }
         if (isUnknown(chosen) || then.isNull() || otherwise.isNull() || isUnknown(then) || isUnknown(otherwise)) {
             return chosen;
         }
