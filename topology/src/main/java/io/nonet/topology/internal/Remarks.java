@@ -69,7 +69,11 @@ public final class Remarks {
         questions.computeIfAbsent(name, any -> new LinkedHashMap<>()).putIfAbsent(key, place);
     }
 
-    /** @param included those of the files that are part of a template */
+    /**
+     * Keeps the files of the folder, so that a rehearsal can tell which have changed.
+     *
+     * @param included those that are part of a template
+     */
     public void keep(Map<String, String> files, Set<String> included) {
         sources = new SourceFiles(Map.copyOf(files), Set.copyOf(included), Set.of());
     }
@@ -94,10 +98,10 @@ public final class Remarks {
                                 .map(key -> key.getKey() + " (" + key.getValue() + ")")
                                 .toList()))));
         // What is wrong in a cluster that the user does not choose is of no interest.
-        if (problems.containsKey(Obstacle.CLUSTERS)) {
-            Set<String> choices = Set.copyOf(problems.get(Obstacle.CLUSTERS));
-            problems.get(Obstacle.CLUSTERS)
-                    .removeIf(one -> choices.stream().anyMatch(other -> other.startsWith(one + "/")));
+        Set<String> clusters = problems.get(Obstacle.CLUSTERS);
+        if (clusters != null) {
+            Set<String> all = Set.copyOf(clusters);
+            clusters.removeIf(one -> all.stream().anyMatch(other -> other.startsWith(one + "/")));
             problems.keySet().retainAll(Set.of(Obstacle.CLUSTERS, Obstacle.INVENTORIES));
         }
         List<String> lines = new ArrayList<>();

@@ -160,8 +160,9 @@ final class HostFiles {
     }
 
     private void remove(String path, Set<String> conditions) {
-        for (String key : List.copyOf(files.keySet())) {
-            AgentText text = files.get(key);
+        for (Map.Entry<String, AgentText> file : Map.copyOf(files).entrySet()) {
+            String key = file.getKey();
+            AgentText text = file.getValue();
             if ((text.path() + "/").startsWith(path.replaceFirst("/$", "") + "/")) {
                 files.compute(
                         key, (any, old) -> conditions.isEmpty() ? null : text.with(under(text.lines(), conditions)));
@@ -190,6 +191,8 @@ final class HostFiles {
         Optional<String> file = step.finder.apply(source, isTemplate ? "templates/" : "files/");
         boolean isInline = step.task.argument("content").isTextual();
         if ((file.isEmpty() && !isInline)
+                || Template.hasBackslashInExpression(
+                        step.task.argument("content").asText())
                 || step.task.arguments().toString().matches("(?s).*\"\\w+_(string|blocks)\":.*")) {
             if (Hole.isIn(source) && !Hole.namesIn(source).contains("")) {
                 String place = folder.place(step.file, step.task.entry());

@@ -82,15 +82,12 @@ final class Playbooks {
         for (String inventory : inventories()) {
             readings.put(inventory, read(Inventory.read(folder, files(inventory)), inventory));
         }
-        List<String> usable = readings.keySet().stream()
-                .filter(inventory -> hasAgents(readings.get(inventory).texts))
-                .toList();
-        if (usable.size() > 1) {
-            usable.forEach(inventory -> choose(CHOICE, inventory));
+        readings.values().removeIf(reading -> !hasAgents(reading.texts));
+        if (readings.size() > 1) {
+            readings.keySet().forEach(inventory -> choose(CHOICE, inventory));
         }
-        List<AgentText> texts = usable.isEmpty()
-                ? withoutInventory()
-                : readings.get(usable.get(0)).taken();
+        List<AgentText> texts =
+                readings.values().stream().findFirst().map(Reading::taken).orElseGet(this::withoutInventory);
         if (!texts.isEmpty()) {
             folder.unreadable.forEach(file -> remarks.refuse(Obstacle.UNFOLLOWED, file + ": it is not YAML"));
             refuseOtherRules();
@@ -149,11 +146,11 @@ final class Playbooks {
             Set<String> ofAll = sources.values().stream()
                     .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()))
                     .orElse(Set.of());
-            groups.stream()
-                    .filter(group -> sources.containsKey(group)
-                            && ofKinds.containsAll(sources.get(group))
-                            && !ofAll.containsAll(sources.get(group)))
-                    .forEach(kinds::add);
+            sources.forEach((group, own) -> {
+                if (ofKinds.containsAll(own) && !ofAll.containsAll(own)) {
+                    kinds.add(group);
+                }
+            });
         }
         return Inventory.assumed(groups, kinds);
     }
@@ -320,7 +317,8 @@ final class Playbooks {
         List<AgentText> texts = byPath.values().stream().flatMap(List::stream).toList();
         runs.forEach((playbook, files) -> {
             writers.forEach((path, first) -> {
-                if (!first.equals(playbook) && files.editsOneOf(byPath.get(path)) && hasAgents(byPath.get(path))) {
+                List<AgentText> own = byPath.getOrDefault(path, List.of());
+                if (!first.equals(playbook) && files.editsOneOf(own) && hasAgents(own)) {
                     later.add(() -> Stream.of(first, first + "," + playbook).forEach(one -> choose(PLAYBOOK, one)));
                 }
             });
