@@ -128,7 +128,7 @@ class TerraformCheck {
     }
 
     private static JsonNode valuesOf(String template, Map<String, String> files) {
-        return new TerraformCalls(new Folder(files)).of(template).get(0);
+        return new TerraformCalls(new Folder(files)).of(template, Map.of()).get(0);
     }
 
     private static Optional<String> fill(String template, JsonNode values) {
