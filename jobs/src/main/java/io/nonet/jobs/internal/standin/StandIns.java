@@ -96,9 +96,15 @@ public final class StandIns {
 
     /** Gives the clients the script, its certificate and its image. */
     public static void install(Cluster cluster) {
+        String script = Resources.text(StandIns.class, "stand-in");
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
             Machine machine = cluster.machine(client);
-            machine.write(List.of(new MachineFile(PROGRAM, Resources.text(StandIns.class, "stand-in"), 0755)));
+            // The image is made anew whenever the script has another time.
+            if (!machine.exec(Duration.ofSeconds(30), List.of("cat", PROGRAM))
+                    .stdout()
+                    .equals(script)) {
+                machine.write(List.of(new MachineFile(PROGRAM, script, 0755)));
+            }
             // Nobody trusts this certificate, so its key is no secret.
             machine.run(
                     Duration.ofSeconds(30),
