@@ -108,7 +108,7 @@ class MainTest {
         assertThat(run("completion", "fish")).isEqualTo(ExitCode.OK);
         assertThat(terminal.printed())
                 .contains(
-                        "complete -c nonet -n '__fish_use_subcommand' -a up -d 'Launch a cluster and wait until it is ready.'",
+                        "complete -c nonet -n '__fish_use_subcommand' -a up -d 'Launch a cluster",
                         "complete -c nonet -n '__fish_seen_subcommand_from up' -l consul -r -F")
                 .doesNotContain("warm-up");
 

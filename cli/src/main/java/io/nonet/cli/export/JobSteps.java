@@ -1,5 +1,6 @@
 package io.nonet.cli.export;
 
+import io.nonet.observe.Observation.CommandCalled.Argument;
 import io.nonet.observe.Observation.CommandCalled.Invocation;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
@@ -43,6 +44,11 @@ public final class JobSteps {
         this.path = path;
     }
 
+    /** What the record has for one file, under one of these names. */
+    public static List<Invocation> invocation(String name, String file) {
+        return List.of(new Invocation(name, List.of(new Argument(Path.class.getName(), file, List.of()))));
+    }
+
     static boolean startsJobs(Call call) {
         return call.invokes(STAYS, PROMOTED, COMPLETES, RUNS, FAILS);
     }
@@ -65,7 +71,7 @@ public final class JobSteps {
                 .map(chain -> chain.get(0))
                 .filter(one -> !one.method().equals(READS))
                 .toList()) {
-            String run = java.type(RunningJob.class) + ".run(cluster, " + java.type(JobFile.class) + ".read("
+            String run = java.type(RunningJob.class) + ".runKeepingData(cluster, " + java.type(JobFile.class) + ".read("
                     + path.apply(job.arguments().get(0).text()) + ")" + withNeeds + ");";
             if (List.of(STAYS, PROMOTED, COMPLETES).contains(job.method())) {
                 String variable = variables.fresh("job");

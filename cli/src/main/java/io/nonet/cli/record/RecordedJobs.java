@@ -9,7 +9,6 @@ import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.observe.Observation.CommandCalled;
-import io.nonet.observe.Observation.CommandCalled.Argument;
 import io.nonet.observe.Observation.CommandCalled.Invocation;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.AdaptedJob;
@@ -17,7 +16,6 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.LastingStart.State;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -66,7 +64,7 @@ final class RecordedJobs {
         if (allowsPrivileged) {
             options.add("--allow-privileged");
         }
-        KeptData memory = KeptData.of(cluster.directory(), Set.of());
+        KeptData memory = KeptData.of(cluster.directory());
         List<Object> needs = List.of(options, texts);
         boolean areAsBefore = memory.wasGiven(NEEDS, needs);
         memory.remember(NEEDS, needs);
@@ -97,7 +95,7 @@ final class RecordedJobs {
         if (!outcome.isWell() || outcome.state() == State.PROMOTED) {
             wait = outcome.isWell() ? JobSteps.PROMOTED : JobSteps.FAILS;
         }
-        invocations.add(List.of(new Invocation(wait, List.of(path(name)))));
+        invocations.add(JobSteps.invocation(wait, name));
     }
 
     private static JsonNode withoutNulls(JsonNode json) {
@@ -157,7 +155,7 @@ final class RecordedJobs {
 
     private void addFile(String option, String name) {
         options.add(option + name);
-        invocations.add(List.of(new Invocation(JobSteps.READS, List.of(path(name)))));
+        invocations.add(JobSteps.invocation(JobSteps.READS, name));
     }
 
     /** Returns its name. */
@@ -166,9 +164,5 @@ final class RecordedJobs {
         name += (texts.containsKey(name + ending) ? "-" + texts.size() : "") + ending;
         texts.put(name, redaction.apply(text));
         return name;
-    }
-
-    private static Argument path(String name) {
-        return new Argument(Path.class.getName(), name, List.of());
     }
 }

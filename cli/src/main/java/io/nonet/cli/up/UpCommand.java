@@ -42,7 +42,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -210,9 +209,13 @@ public final class UpCommand extends CliCommand {
             topology = launchOnDocker(topology);
         }
         if (dryRun) {
+            jobs.ifPresent(all -> terminal.say("nonet: would start the jobs of "
+                    + all.startable().stream()
+                            .map(file -> context.host().shown(file.name()))
+                            .collect(Collectors.joining(", "))));
             return refused.exitCode();
         }
-        KeptData.of(ClusterDirectory.of(context.workingDirectory(), topology.name()), Set.of())
+        KeptData.of(ClusterDirectory.of(context.workingDirectory(), topology.name()))
                 .remember(LAUNCHED, describe(chosen));
         // Else the clients pull Envoy's image once a job needs it.
         if (topology.connect() && (topology.offline() || context.environment().containsKey(EnvoyImages.VARIABLE))) {
@@ -261,7 +264,7 @@ public final class UpCommand extends CliCommand {
                 || !consulConfig.isEmpty()
                 || !nomadConfig.isEmpty();
         ClusterDirectory directory = context.launcherOf(running.name()).directory(running);
-        if (chooses && !KeptData.of(directory, Set.of()).wasGiven(LAUNCHED, describe(chosen))) {
+        if (chooses && !KeptData.of(directory).wasGiven(LAUNCHED, describe(chosen))) {
             throw new EnvironmentUnusableException(
                     "Cluster " + running.name()
                             + " runs already, but with other nodes, versions or settings than these options and files choose.",

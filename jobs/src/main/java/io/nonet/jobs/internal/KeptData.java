@@ -6,11 +6,13 @@ import io.nonet.cluster.ClusterDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -31,13 +33,23 @@ public final class KeptData {
     /** What the user has given, as checksums of the values by those of their names. */
     private final Map<String, String> last = new TreeMap<>();
 
+    private final Set<String> done = ConcurrentHashMap.newKeySet();
+
     private KeptData(Optional<ClusterDirectory> directory, Set<String> given) {
         this.directory = directory;
         this.given = Set.copyOf(given);
     }
 
-    /** @param given the paths of the user's own keys and variables, each after {@link #KEY} or {@link #VARIABLE}. Others are made up */
-    public static KeptData of(ClusterDirectory directory, Set<String> given) {
+    /** For a cluster that is given no keys or variables. */
+    public static KeptData of(ClusterDirectory directory) {
+        return of(directory, Set.of(), Set.of());
+    }
+
+    /** Takes the paths of the user's own keys and variables. Others are made up. */
+    public static KeptData of(ClusterDirectory directory, Set<String> keys, Set<String> variables) {
+        Set<String> given = new HashSet<>();
+        keys.forEach(path -> given.add(KEY + path));
+        variables.forEach(path -> given.add(VARIABLE + path));
         KeptData data = new KeptData(Optional.of(directory), given);
         try {
             if (Files.exists(directory.givenValues())) {
@@ -69,6 +81,14 @@ public final class KeptData {
         if (!isKept() || !wasGiven(name, value) || !exists.getAsBoolean()) {
             write.run();
             remember(name, value);
+        }
+    }
+
+    /** Does what many jobs need only for the first that is planned with this object. Each command repeats it, since nodes may be new. */
+    public void once(String name, Runnable provide) {
+        if (!isKept() || !done.contains(name)) {
+            provide.run();
+            done.add(name);
         }
     }
 

@@ -7,6 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.docker.internal.RegistryLogin;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
 import io.nonet.jobs.internal.image.PauseImage;
@@ -45,12 +46,12 @@ final class JobImages {
      * @throws JobFileException if an image is not to be had
      * @throws EnvironmentUnusableException if that is due to a rate limit, an old engine or a full disk
      */
-    static JobSpec provide(Cluster cluster, JobFile file, JobSpec spec) {
+    static JobSpec provide(Cluster cluster, JobFile file, JobSpec spec, KeptData data) {
         JobModel job = JobModel.of(spec);
         if (file.needs().standIns()) {
-            StandIns.install(cluster);
+            data.once("stand-ins", () -> StandIns.install(cluster));
             if (job.tasks().stream().anyMatch(task -> task.driver().equals("docker"))) {
-                StandIns.loadImage(cluster);
+                data.once(StandIns.IMAGE, () -> StandIns.loadImage(cluster));
             }
         }
         JobImages images = new JobImages(cluster, file);
@@ -60,7 +61,7 @@ final class JobImages {
         }
         EnvoyImages.provide(cluster, spec);
         if (job.groups().stream().anyMatch(JobImages::needsPause)) {
-            PauseImage.provide(cluster);
+            data.once("pause image", () -> PauseImage.provide(cluster));
         }
         return editor.spec();
     }

@@ -181,7 +181,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (!substitutes.madeUp().isEmpty()) {
             story.step("made up: " + String.join("; ", substitutes.madeUp()), () -> {});
         }
-        JobSpec provided = JobImages.provide(cluster, file, spec);
+        JobSpec provided = JobImages.provide(cluster, file, spec, data);
         return new PlannedJob(provided, planned.counts(), substitutes, JobModel.of(provided, file.name(), file.hcl()));
     }
 

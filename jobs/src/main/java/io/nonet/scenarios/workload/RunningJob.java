@@ -11,6 +11,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -60,6 +61,19 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
      */
     public static RunningJob run(Cluster cluster, JobFile file) {
         return run(cluster, PlannedJob.plan(cluster, file).spec());
+    }
+
+    /**
+     * The same as {@link #run(Cluster, JobFile)}, but keeps the cluster's data, as {@code nonet up} does. It fills only volumes that are
+     * empty, and replaces a key, variable or secret only by a value that differs from the one of the last such call.
+     */
+    public static RunningJob runKeepingData(Cluster cluster, JobFile file) {
+        AdaptedJob job = AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster));
+        KeptData data = KeptData.of(
+                cluster.directory(),
+                file.needs().consulKeys().keySet(),
+                file.needs().nomadVariables().keySet());
+        return run(cluster, PlannedJob.plan(cluster, job, List.of(), data).spec());
     }
 
     /** Submits a job without planning it, or a new version of the job with this id. Returns before allocations are placed. */

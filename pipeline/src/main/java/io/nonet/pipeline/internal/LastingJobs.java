@@ -70,6 +70,11 @@ public final class LastingJobs {
         return files;
     }
 
+    /** The files that the last fit has not left out. */
+    public List<JobFile> startable() {
+        return files.stream().filter(file -> !refused.containsKey(file.name())).toList();
+    }
+
     /** The jobs that the last fit has left out. */
     public List<Outcome> refused() {
         return List.copyOf(refused.values());
@@ -136,18 +141,18 @@ public final class LastingJobs {
      */
     public List<Outcome> start(Cluster cluster, Optional<RunFolder> run) {
         Topology topology = cluster.topology();
-        List<AdaptedJob> jobs = new ArrayList<>(Parallel.map(
-                files.stream().filter(file -> !refused.containsKey(file.name())).toList(),
-                file -> AdaptedJob.of(file, topology, one -> one.parse(cluster))));
+        List<AdaptedJob> jobs = new ArrayList<>(
+                Parallel.map(startable(), file -> AdaptedJob.of(file, topology, one -> one.parse(cluster))));
         requireDistinct(jobs);
         leaveOut(jobs, job -> fitting.running(topology, new ParsedJobs(List.of(job), List.of())));
-        Set<String> given = new HashSet<>();
+        Set<String> keys = new HashSet<>();
+        Set<String> variables = new HashSet<>();
         for (JobFile file : files) {
-            file.needs().consulKeys().keySet().forEach(path -> given.add(KeptData.KEY + path));
-            file.needs().nomadVariables().keySet().forEach(path -> given.add(KeptData.VARIABLE + path));
+            keys.addAll(file.needs().consulKeys().keySet());
+            variables.addAll(file.needs().nomadVariables().keySet());
         }
-        List<Outcome> outcomes =
-                new ArrayList<>(new LastingStart(cluster, run).run(jobs, KeptData.of(cluster.directory(), given)));
+        List<Outcome> outcomes = new ArrayList<>(
+                new LastingStart(cluster, run).run(jobs, KeptData.of(cluster.directory(), keys, variables)));
         outcomes.addAll(refused.values());
         return outcomes;
     }
