@@ -2,12 +2,10 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.HumanText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,8 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Reproduces hashicorp/consul 10989 by commands: stale reads fail after a restart without a quorum. Then replays it in both forms. */
 class ReplayIT {
     private static final Duration LIMIT = Duration.ofMinutes(6);
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     @TempDir
     static Path recorded;
@@ -44,16 +40,7 @@ class ReplayIT {
 
     @Test
     void theScriptShowsTheSame(@TempDir Path folder) throws Exception {
-        Files.writeString(folder.resolve("incident.sh"), nonet(0, "report --format sh"));
-        Path launcher = Files.writeString(
-                folder.resolve("nonet"),
-                "#!/bin/sh\nexec "
-                        + HumanText.commandLine(
-                                List.of(JAVA, "-XX:TieredStopAtLevel=1", "-jar", System.getProperty("nonet.jar")))
-                        + " \"$@\"\n");
-        assertThat(launcher.toFile().setExecutable(true)).isTrue();
-
-        assertThat(run(folder, "env", "NONET=./nonet", "sh", "incident.sh"))
+        assertThat(TestingReplay.runScript(folder, nonet(0, "report --format sh")))
                 .containsSubsequence("placeholder-1", "response code: 500", "all steps ended as recorded")
                 .doesNotContain("hunter2");
     }
@@ -64,34 +51,13 @@ class ReplayIT {
         assertThat(test).contains("No cluster leader").doesNotContain("hunter2");
         // Only the topology names nodes; the steps look them up.
         assertThat(test.substring(test.indexOf("@Test"))).doesNotContain("node-");
-        TestingJavac.compile(Files.writeString(folder.resolve("IncidentTest.java"), test));
 
-        assertThat(run(
-                        folder,
-                        JAVA,
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        ".:" + System.getProperty("java.class.path"),
-                        UsersBuild.class.getName(),
-                        "test=IncidentTest",
-                        "nonet.ryuk=false"))
-                .contains("passed: 1");
+        assertThat(TestingReplay.runTest(folder, test)).contains("passed: 1");
     }
 
     private static String nonet(int exitCode, String line) throws IOException, InterruptedException {
         TestingCommand command = TestingCommand.start(recorded, line.split(" "));
         command.requireExit(exitCode, LIMIT);
         return Files.readString(command.output()).strip();
-    }
-
-    private static String run(Path folder, String... program) throws IOException, InterruptedException {
-        Path output = folder.resolve("output");
-        Process process = new ProcessBuilder(program)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        new TestingCommand(process, output, output).requireExit(0, LIMIT);
-        return Files.readString(output);
     }
 }
