@@ -269,10 +269,10 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
             // Nomad places only the jobs that it launches from this one, so plan it as one of them.
             plan = file.plan(cluster.nomad(), spec.with(json -> json.remove(List.of("Periodic", "ParameterizedJob"))));
         }
-        if (!plan.isPlaceable() && volumes.widen()) {
+        if (!isPlaceable(plan, job.model()) && volumes.widen()) {
             plan = file.plan(cluster.nomad(), spec);
         }
-        if (!plan.isPlaceable()) {
+        if (!isPlaceable(plan, job.model())) {
             throw new JobFileException(
                     Placement.obstacle(spec, job.model(), plan.failedGroups()).prefixed(file.name() + ": "));
         }
@@ -289,6 +289,16 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
             counts.put(name, (int) Math.max(updates.place(), Math.min(most, updates.place() + staying)));
         }
         return counts;
+    }
+
+    /** Once a system job runs on all clients that suit it, Nomad reports the other clients as failures. */
+    static boolean isPlaceable(JobPlan plan, JobModel job) {
+        return plan.failedGroups().entrySet().stream().allMatch(failed -> {
+            JobPlan.GroupUpdates updates = plan.updates(failed.getKey());
+            return job.isEverywhere()
+                    && failed.getValue().nodesExhausted() == 0
+                    && updates.ignore() + updates.inPlaceUpdate() > 0;
+        });
     }
 
     /** The warnings in Nomad's text, which lists and counts them in lists of its own. */

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.jobs.testing.TestingJob;
 import java.util.List;
@@ -37,6 +39,21 @@ class PlannedJobTest {
     void saysThatItsDatacentersHaveNoClient() {
         assertThat(Placement.error(job, new PlacementFailure(0, 0, 0, Map.of(), Map.of(), 0)))
                 .isEqualTo("no ready client in its datacenters [\"dc9\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"system, 1, 0, true", "system, 0, 0, false", "system, 1, 1, false", "service, 1, 0, false"})
+    void aSystemJobThatRunsAlreadyMayLeaveOutClientsByItsConstraints(
+            String type, int running, int full, boolean expected) {
+        JobPlan plan = new JobPlan(
+                1,
+                null,
+                new JobPlan.Annotations(Map.of("web", new JobPlan.GroupUpdates(running, 0, 0, 0, 0, 0, 0, 0))),
+                Map.of("web", new PlacementFailure(2, 1, full, Map.of("${node.class} = nas", 1), Map.of(), 0)),
+                "");
+
+        assertThat(PlannedJob.isPlaceable(plan, JobModel.of(job.with(json -> json.put("Type", type)))))
+                .isEqualTo(expected);
     }
 
     @Test
