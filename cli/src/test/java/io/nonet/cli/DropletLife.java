@@ -44,6 +44,16 @@ record DropletLife(TestingCommands nonet, String name) {
         assertThat(nonet.run(SHORT, "status --name " + name).text()).contains("Cluster " + name + " is ready");
     }
 
+    /** The launch has started the job of this file, so another {@code nonet up} leaves it as it is. */
+    void keepsRunning(String service, String file) {
+        TestingCommands.Ended again = nonet.run(SHORT, "up " + file + " --json --name " + name);
+        assertThat(again.exit()).as(again.text()).isEqualTo(ExitCode.OK);
+        assertThat(again.output())
+                .containsPattern("\"result\" *: *\"unchanged\"")
+                .containsPattern("\"healthy\" *: *[1-9]")
+                .contains("forward " + service);
+    }
+
     void isNamedByALocalLaunch() {
         assertThat(nonet.run(SHORT, "try missing.nomad").output()).contains("local Docker", "--cluster " + name);
     }

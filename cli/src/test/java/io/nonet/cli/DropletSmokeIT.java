@@ -3,6 +3,7 @@ package io.nonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,11 +16,13 @@ class DropletSmokeIT {
     void threeDropletsAreLaunchedUpgradedBrokenAndRemoved(@TempDir Path folder) throws Exception {
         try (TestingCloud cloud = new TestingCloud("smoke", folder)) {
             DropletLife life = new DropletLife(cloud.nonet, "droplets-smoke");
+            Files.copy(Path.of("../examples/own-job-test/shop.nomad.hcl"), folder.resolve("shop.nomad.hcl"));
 
-            assertThat(life.launches("--layout three --nomad 1.4.3 --region sgp1 --ttl 10m")
+            assertThat(life.launches("shop.nomad.hcl --layout three --nomad 1.4.3 --region sgp1 --ttl 10m")
                             .output())
                     .contains("--run droplets-smoke-");
             life.isReady();
+            life.keepsRunning("shop", "shop.nomad.hcl");
             life.isNamedByALocalLaunch();
             life.isUpgraded("node-2", "1.6.3");
             life.isConfigured("node-2");
