@@ -3,7 +3,6 @@ package io.nonet.chaos;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 
@@ -20,10 +19,6 @@ public record ClockFault(String node, Duration offset) implements NodeFault {
     public ClockFault {
         requireNonNull(node, "node");
         requireNonNull(offset, "offset");
-    }
-
-    public ClockFault(NodeSpec node, Duration offset) {
-        this(node.name(), offset);
     }
 
     @SuppressWarnings("DoNotCallSuggester") // the list of faults needs it

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.function.Predicate;
 
@@ -67,10 +66,6 @@ public record CpuStarvationFault(String node, Agent agent) implements AgentFault
     public CpuStarvationFault {
         requireNonNull(node, "node");
         requireNonNull(agent, "agent");
-    }
-
-    public CpuStarvationFault(NodeSpec node, Agent agent) {
-        this(node.name(), agent);
     }
 
     static Fault draw(SeededRandom random, Topology topology) {

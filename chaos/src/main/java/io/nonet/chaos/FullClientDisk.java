@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.Service;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.internal.ClientDisk;
 
@@ -26,10 +25,6 @@ public record FullClientDisk(String node) implements AgentFault {
 
     public FullClientDisk {
         requireNonNull(node, "node");
-    }
-
-    public FullClientDisk(NodeSpec node) {
-        this(node.name());
     }
 
     @Override

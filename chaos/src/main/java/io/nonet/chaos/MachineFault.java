@@ -9,7 +9,6 @@ import io.nonet.client.internal.OkHttpClients;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
 import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.List;
@@ -27,10 +26,6 @@ public record MachineFault(String node) implements NodeFault {
 
     public MachineFault {
         requireNonNull(node, "node");
-    }
-
-    public MachineFault(NodeSpec node) {
-        this(node.name());
     }
 
     static Fault draw(SeededRandom random, Topology topology) {

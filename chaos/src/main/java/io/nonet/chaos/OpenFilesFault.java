@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 
 /**
@@ -30,10 +29,6 @@ public record OpenFilesFault(String node, Agent agent) implements AgentFault {
     public OpenFilesFault {
         requireNonNull(node, "node");
         requireNonNull(agent, "agent");
-    }
-
-    public OpenFilesFault(NodeSpec node, Agent agent) {
-        this(node.name(), agent);
     }
 
     static Fault draw(SeededRandom random, Topology topology) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Service;
-import io.nonet.topology.NodeSpec;
 
 /**
  * Vault is sealed: it runs and answers, but gives no token and no secret. Healing unseals it.
@@ -16,10 +15,6 @@ import io.nonet.topology.NodeSpec;
 public record SealFault(String node) implements AgentFault {
     public SealFault {
         requireNonNull(node, "node");
-    }
-
-    public SealFault(NodeSpec node) {
-        this(node.name());
     }
 
     @Override

@@ -549,11 +549,4 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     private LocalState state(String cluster) {
         return LocalState.of(workingDirectory, cluster);
     }
-
-    /** @deprecated use {@link #tunnelFolder} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Path ways(String cluster) {
-        return tunnelFolder(cluster);
-    }
 }

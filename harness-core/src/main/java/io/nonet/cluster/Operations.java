@@ -136,18 +136,6 @@ public final class Operations {
     }
 
     /**
-     * Runs a restart of these services of a node that is done in another way, such as a fault. It is not recorded, and unfinished
-     * operations do not keep it from running: it may be needed to finish them.
-     *
-     * @throws EnvironmentUnusableException if a system with three or more servers would lose its quorum meanwhile, or an agent could not
-     *     start because of a fault
-     * @throws NotReadyException if a system that had a leader has none afterwards
-     */
-    public void restarting(NodeSpec node, List<Service> services, Runnable restart) {
-        restarting(Map.of(node, services), restart);
-    }
-
-    /**
      * The same for several nodes at the same time. It is refused only if it would be for one of them alone: whoever restarts most servers
      * at once asks for an election.
      */
@@ -286,12 +274,6 @@ public final class Operations {
     public void awaitLeaders() {
         requireLeaders(cluster.systems());
         awaitVotes();
-    }
-
-    /** The same with a time limit for the leaders, and again for the votes. */
-    public void awaitLeaders(Duration limit) {
-        requireLeaders(cluster.systems(), limit);
-        awaitVotes(limit);
     }
 
     /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */

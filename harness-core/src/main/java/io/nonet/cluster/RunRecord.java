@@ -20,12 +20,6 @@ import java.util.Optional;
  * @param command the command that repeats the run
  */
 public record RunRecord(RunFolder folder, RunFile file, Timeline timeline, String command) {
-    /** @deprecated use {@link #start}, or name the command; this leaves it empty */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public RunRecord(RunFolder folder, RunFile file, Timeline timeline) {
-        this(folder, file, timeline, "");
-    }
 
     /**
      * Creates the run's folder and file, and records the start.

@@ -216,10 +216,6 @@ public sealed interface Observation {
             requireNonNull(limit, "limit");
         }
 
-        public Step(String description, StepStage stage, Optional<Duration> duration, Optional<String> error) {
-            this(description, stage, duration, error, Optional.empty(), Optional.empty(), Optional.empty());
-        }
-
         /** The start of a step. It is a wait if its description begins with the word {@code wait}, else an action. */
         public static Step started(String description) {
             return started(

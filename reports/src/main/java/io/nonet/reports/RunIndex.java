@@ -132,11 +132,4 @@ public final class RunIndex {
             throw new UnusableFolderException("The report " + file + " can't be written", remedy, e);
         }
     }
-
-    /** @deprecated use {@link #writeReports} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static Optional<Path> write(Path folder, String title, List<Path> runFiles) {
-        return writeReports(folder, title, runFiles);
-    }
 }

@@ -1,14 +1,11 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
-import java.time.Duration;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -19,10 +16,6 @@ import org.junit.jupiter.api.Test;
         summary = "Tasks and requests survive a rolling restart of all Nomad agents.",
         typicalSeconds = 25)
 public record RollingRestartScenario(Cluster cluster, Story story) implements ClusterStory {
-    /** @deprecated {@link RaftStory#awaitCaughtUp} waits for this long */
-    @Deprecated
-    public static final Duration CATCHES_UP = RaftStory.RESTARTS_WITHIN;
-
     @Test
     @DisplayName("restarting Nomad agent by agent stops no task")
     void nomadIsRestartedAgentByAgent() {
@@ -38,12 +31,5 @@ public record RollingRestartScenario(Cluster cluster, Story story) implements Cl
         step("restart the agent of " + node.name() + (node.equals(leader) ? ", the leader" : ""), () -> operator()
                 .restart(node.name(), "nomad"));
         rolling.checkRestarted(node, before);
-    }
-
-    /** @deprecated use {@link RaftStory#leaderLast} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void leaderLast(AgentSystem system, BiConsumer<NodeSpec, NodeSpec> restart) {
-        new RaftStory(cluster, story, system).leaderLast(restart);
     }
 }

@@ -8,9 +8,9 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
-import io.nonet.docker.LocalImage;
 import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.ImageStore;
+import io.nonet.docker.internal.ImageTransfer;
 import io.nonet.docker.internal.StoreVolume;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.junit.NonetExtension;
@@ -84,7 +84,6 @@ class ImagesIT {
     @Test
     void aClientGetsAnImageAgainOnlyOnceItWasRebuilt(Cluster cluster) throws IOException, InterruptedException {
         ClusterImages clients = ClusterImages.of(cluster);
-        assertThat(LocalImage.find(image)).isEmpty();
 
         build(cluster, "first");
         assertThat(clients.provide(ClusterImages.name(image))).isTrue();
@@ -225,7 +224,10 @@ class ImagesIT {
         Machine client = cluster.machine("node-0");
         buildLayers(cluster);
 
-        LocalImage.find(image).orElseThrow().copyTo(client, image + ":latest");
+        try (HostImages host = HostImages.open()) {
+            HostImages.Image built = host.find(ClusterImages.name(image)).orElseThrow();
+            new ImageTransfer(host, built, List.of(image + ":latest")).copyTo(List.of(client), words -> {});
+        }
 
         assertThat(topLayer(client)).startsWith("/var/lib/docker/");
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);

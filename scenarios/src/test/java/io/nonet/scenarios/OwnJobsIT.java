@@ -269,7 +269,7 @@ class OwnJobsIT {
             batch   , parameterized { meta_required = ["unit"] }, count = 3, 3""")
     void batchJobsCompleteAsOftenAsPlanned(String type, String kind, String count, int times, Cluster cluster) {
         JobFile file = job("work", "type = \"" + type + "\"\n" + kind, count + "\n" + sleeper("exit 0"));
-        PlannedJob planned = PlannedJob.planWork(cluster, file);
+        PlannedJob planned = PlannedJob.plan(cluster, file);
         assertThat(planned.endsByItself()).isTrue();
         assertThat(planned.count()).isEqualTo(times);
 

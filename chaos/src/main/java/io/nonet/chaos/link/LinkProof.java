@@ -281,14 +281,4 @@ public final class LinkProof {
         }
         return results;
     }
-
-    /** Like {@link #answersBefore}, without a result. Unused here; kept for programs written for earlier releases. */
-    public void checkBefore() {
-        answersBefore();
-    }
-
-    /** Like {@link #awaitEffect(HostSpeed)}, for a host of usual speed. Unused here; kept for programs written for earlier releases. */
-    public String awaitBite() {
-        return awaitEffect(HostSpeed.USUAL);
-    }
 }

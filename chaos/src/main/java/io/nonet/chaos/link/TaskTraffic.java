@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -142,11 +141,6 @@ public record TaskTraffic(Cluster cluster) {
     public static boolean keepOnly(Machine machine, List<String> ids) {
         return !run(machine, Stream.concat(Stream.of("keep"), ids.stream()).toList())
                 .isEmpty();
-    }
-
-    /** The first of the nodes that {@link #losses} names. */
-    public Optional<String> lacking(String id) {
-        return losses(id).keySet().stream().findFirst();
     }
 
     /**

@@ -7,10 +7,8 @@ import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,26 +57,6 @@ public record Weights(List<Weight> all) {
         if (all.isEmpty()) {
             throw new TopologyException(RULE, "at least one weight above 0", "none");
         }
-    }
-
-    /** @deprecated use {@link #Weights(List)} */
-    @Deprecated
-    public Weights(Map<FaultKind, Integer> byKind) {
-        this(byKind.entrySet().stream()
-                .map(old -> new Weight(old.getKey().kind(), old.getValue()))
-                .toList());
-    }
-
-    /** @deprecated use {@link #all}, which also has newer kinds */
-    @Deprecated
-    public Map<FaultKind, Integer> byKind() {
-        Map<FaultKind, Integer> byKind = new EnumMap<>(FaultKind.class);
-        for (FaultKind old : FaultKind.values()) {
-            all.stream()
-                    .filter(weight -> weight.kind() == old.kind())
-                    .forEach(weight -> byKind.put(old, weight.value()));
-        }
-        return Collections.unmodifiableMap(byKind);
     }
 
     /**

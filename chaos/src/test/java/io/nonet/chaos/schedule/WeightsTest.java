@@ -8,7 +8,6 @@ import io.nonet.chaos.SeededRandom;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.topology.TopologyException;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,17 +22,6 @@ class WeightsTest {
                 .containsExactly(new Weights.Weight(Kind.PARTITION, 5), new Weights.Weight(Kind.KILL, 3));
         assertThat(Weights.parse(weights.toString())).isEqualTo(weights);
         assertThat(Weights.parse(Weights.DEFAULT.toString())).isEqualTo(Weights.DEFAULT);
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void takesAndReturnsTheKindsOfTheEarlierList() {
-        for (FaultKind kind : FaultKind.values()) {
-            Weights weights = new Weights(Map.of(kind, 7));
-
-            assertThat(weights).isEqualTo(Weights.parse(kind.label() + "=7"));
-            assertThat(weights.byKind()).isEqualTo(Map.of(kind, 7));
-        }
     }
 
     @Test

@@ -120,11 +120,6 @@ public interface ApiValue {
             regions = List.copyOf(regions);
         }
 
-        /** Without an id and a distribution. */
-        public Image(String slug, String status, List<String> regions) {
-            this(0, slug, "", status, regions);
-        }
-
         /** Whether new droplets in a region can boot from it. */
         public boolean isIn(String region) {
             return !slug.isEmpty() && status.equals("available") && regions.contains(region);
@@ -152,12 +147,7 @@ public interface ApiValue {
     }
 
     /** A public SSH key of the account, for new droplets. */
-    record SshKey(long id, String name, String publicKey) implements Named {
-        /** Without the key itself. */
-        public SshKey(long id, String name) {
-            this(id, name, "");
-        }
-    }
+    record SshKey(long id, String name, String publicKey) implements Named {}
 
     /** A tag of resources. */
     record Tag(String name, @Nullable Resources resources) implements Named {

@@ -37,32 +37,6 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String h
     private static final URI CNI = URI.create("https://github.com/containernetworking/plugins/releases/download");
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** @deprecated use {@link #from}; this gets the CNI plugins from their publisher */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public DownloadedPrograms(URI hashicorp, URI toxiproxy) {
-        this(hashicorp, toxiproxy, MachineSetUp.text("hashicorp.asc"), MachineSetUp.text("toxiproxy.sha256"));
-    }
-
-    /** @deprecated use the constructor with all components; this gets the CNI plugins from their publisher */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public DownloadedPrograms(URI hashicorp, URI toxiproxy, String hashicorpKey, String toxiproxySums) {
-        this(
-                hashicorp,
-                toxiproxy,
-                CNI,
-                hashicorpKey,
-                toxiproxySums.stripTrailing() + "\n" + MachineSetUp.text("cni.sha256"));
-    }
-
-    /** @deprecated use {@link #sums}; both also have those of the CNI plugins */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public String toxiproxySums() {
-        return sums;
-    }
-
     /** Uses the publishers' sites, or the mirrors in environment variables. */
     public static DownloadedPrograms from(Map<String, String> environment) {
         return new DownloadedPrograms(

@@ -112,13 +112,6 @@ public final class HostImages implements AutoCloseable {
         return read("/images/" + name.exact() + "/json").map(json -> ImageConfig.of(json.path("Config")));
     }
 
-    /** Finds an image by its id, or the start of that. */
-    public Optional<Image> findById(String id) {
-        return id.matches("(sha256:)?[0-9a-f]+")
-                ? read("/images/" + id + "/json").map(json -> image(id, json))
-                : Optional.empty();
-    }
-
     private static Image image(String name, JsonNode json) {
         return new Image(
                 json.path("Id").asText(),

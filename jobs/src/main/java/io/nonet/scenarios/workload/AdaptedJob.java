@@ -461,11 +461,6 @@ public record AdaptedJob(
         return new ObstacleList(found);
     }
 
-    /** Why Nomad calls the job invalid, with a line for each error; empty if it does not. Needs no agent on that machine. */
-    public Optional<String> invalidity(Machine machine) {
-        return JobValidation.errors(machine, spec, false).map(AdaptedJob::eachInALine);
-    }
-
     /** The same for the job as a cluster of this topology would get it. Empty also if that has the wrong version, which is an obstacle. */
     public Optional<String> invalidity(Machine machine, Topology topology) {
         return errors(machine, topology).map(AdaptedJob::eachInALine);

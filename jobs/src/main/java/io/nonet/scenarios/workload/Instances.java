@@ -69,11 +69,6 @@ public final class Instances implements AutoCloseable {
         return new Instances(consul, service, passes, timeline);
     }
 
-    /** Follows the instances that are healthy by {@linkplain AgentsView their nodes' agents}. Returns after the first answer. */
-    public static Instances followAtAgents(Cluster cluster, String service) {
-        return new Instances(cluster.consul(), service, new AgentsView(cluster)::passes, cluster.timeline());
-    }
-
     /** The same with the instances that pass a test of your own besides. It sees each instance of each answer. */
     public static Instances followAtAgents(Cluster cluster, String service, Predicate<ServiceInstance> alsoCounts) {
         return new Instances(

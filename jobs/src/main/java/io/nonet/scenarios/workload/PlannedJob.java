@@ -2,7 +2,6 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
@@ -10,10 +9,8 @@ import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
@@ -24,12 +21,9 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -46,9 +40,6 @@ import java.util.stream.Stream;
 public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes substitutes, JobModel model) {
     /** Even a task that sleeps takes half a percent of a core, for the Nomad processes beside it; the cluster needs the rest. */
     private static final int MAX_PER_PROCESSOR = 150;
-
-    /** Each gets ninety requests a second. With many more, two cores would answer too late through no fault of the job. */
-    private static final int MAX_REQUESTED_SERVICES = 4;
 
     public PlannedJob {
         requireNonNull(spec, "spec");
@@ -75,26 +66,6 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     /**
-     * Plans a job that must run until it is stopped.
-     *
-     * @throws JobFileException also if the job has a batch type, or gets no allocation
-     */
-    public static PlannedJob planLasting(Cluster cluster, JobFile file) {
-        AdaptedJob job = AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster));
-        requireLongRunning(file, job.spec());
-        return requireAllocations(file, plan(cluster, job, List.of()));
-    }
-
-    /**
-     * Plans a job of any type that must get an allocation.
-     *
-     * @throws JobFileException also if it gets none
-     */
-    public static PlannedJob planWork(Cluster cluster, JobFile file) {
-        return requireAllocations(file, plan(cluster, file));
-    }
-
-    /**
      * Checks that a job runs until it is stopped.
      *
      * @throws JobFileException for a batch job: it would not come back after a loss
@@ -116,14 +87,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     /**
-     * The same as {@link #planWork(Cluster, JobFile)} for a job that was read before, with this cluster's version of Nomad.
-     */
-    public static PlannedJob planWork(Cluster cluster, AdaptedJob job) {
-        return planWork(cluster, job, List.of());
-    }
-
-    /**
-     * The same for one of several jobs. Its host volumes are made where they suit all.
+     * Plans one of several jobs, which must get an allocation. Its host volumes are made where they suit all.
      *
      * @param together the jobs that will run with it; it may be among them
      */
@@ -331,132 +295,5 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** The number of allocations over all groups. */
     public int count() {
         return counts.values().stream().mapToInt(Integer::intValue).sum();
-    }
-
-    /**
-     * The path that clients can request from the job's service: that of its first HTTP check at the service's own port, without TLS and
-     * extra headers; empty if there is none.
-     */
-    public Optional<ServicePage> page() {
-        return pages().stream().findFirst();
-    }
-
-    /** The same for each service that has such a check. */
-    public List<ServicePage> pages() {
-        Map<String, ServicePage> byName = new LinkedHashMap<>();
-        for (ServiceBlock service : model.servicesInConsul()) {
-            service.requestPath()
-                    .map(path -> page(service.name(), path))
-                    .filter(page -> page.instances() > 0)
-                    .ifPresent(page -> byName.putIfAbsent(page.service(), page));
-        }
-        return List.copyOf(byName.values());
-    }
-
-    /**
-     * What clients request while the job is disturbed: without a choice of the user, the pages of the first four services that have one.
-     *
-     * @param service the only service to request
-     * @param path instead of the check's path. It is for the chosen service, or else for the first; others keep their checks' paths
-     * @throws JobFileException if the job has no service that fits
-     */
-    public List<ServicePage> pages(Optional<String> service, Optional<String> path) {
-        List<String> names = model.servicesInConsul().stream()
-                .filter(one -> !one.hasVariableInName() && instances(one.name()) > 0)
-                .map(ServiceBlock::name)
-                .distinct()
-                .toList();
-        if (service.isPresent() && !names.contains(service.get())) {
-            throw new JobFileException(
-                    "--service: expected one of the job's services in Consul, " + names + ", found " + service.get());
-        }
-        List<ServicePage> pages = new ArrayList<>(pages());
-        service.ifPresent(name -> pages.removeIf(page -> !page.service().equals(name)));
-        if (path.isPresent()) {
-            String name = service.or(() -> page().map(ServicePage::service))
-                    .or(() -> names.stream().findFirst())
-                    .orElseThrow(() -> new JobFileException("Cannot request " + path.get() + ": job " + spec.id()
-                            + " registers no service with a fixed name in Consul"));
-            pages.removeIf(page -> page.service().equals(name));
-            pages.add(0, page(name, path.get()));
-        }
-        return pages.stream().limit(MAX_REQUESTED_SERVICES).toList();
-    }
-
-    /** The job with only the groups that register this service. */
-    public JobSpec groupsOf(String service) {
-        Set<String> groups = registrations(service).map(ServiceBlock::group).collect(Collectors.toSet());
-        JobEditor editor = new JobEditor(spec);
-        editor.remove(model.groups().stream()
-                .filter(group -> !groups.contains(group.name()))
-                .map(GroupBlock::origin)
-                .toList());
-        return editor.spec();
-    }
-
-    /** A warning for each service that gets no requests if clients request these pages. Its outages may go unnoticed. */
-    public List<String> warnings(List<ServicePage> asked) {
-        Stream<String> inConsul = model.servicesInConsul().stream()
-                .filter(service -> instances(service.name()) > 0)
-                .filter(service ->
-                        asked.stream().noneMatch(page -> page.service().equals(service.name())))
-                .map(service -> untested(service.name()) + whyNotAsked(service));
-        Stream<String> inNomad = model.servicesInNomad().stream()
-                .filter(service -> instances(service.name()) > 0)
-                .map(service -> untested(service.name()) + "clients find services only in Consul.");
-        return Stream.concat(inConsul, inNomad).distinct().toList();
-    }
-
-    private String whyNotAsked(ServiceBlock service) {
-        if (service.hasVariableInName()) {
-            return "only the Nomad clients know its full name.";
-        }
-        if (service.proxy().isPresent()) {
-            return "it is in the mesh, which only nonet try sends requests through.";
-        }
-        String choose = "nonet try --service " + service.name();
-        return pages().stream().anyMatch(page -> page.service().equals(service.name()))
-                ? "other services do. Choose it with " + choose + "."
-                : "it has no plain HTTP check. If it speaks HTTP, use " + choose + " --request 'GET /path'.";
-    }
-
-    private static String untested(String service) {
-        return "Outages of service " + service + " may go unnoticed. It gets no requests, because ";
-    }
-
-    private ServicePage page(String service, String path) {
-        return new ServicePage(service, path, instances(service));
-    }
-
-    /** The number of a service's instances while the whole job runs. */
-    public int instances(String service) {
-        return registrations(service)
-                .mapToInt(one -> counts.getOrDefault(one.group(), 0))
-                .sum();
-    }
-
-    /** The names of the services that have instances, in Consul or in Nomad. */
-    public List<String> services() {
-        return registrations()
-                .map(ServiceBlock::name)
-                .distinct()
-                .filter(name -> instances(name) > 0)
-                .toList();
-    }
-
-    /** The names of the services that have instances, but none in these allocations. */
-    public List<String> servicesOutside(List<Allocation> allocations) {
-        Set<String> groups = allocations.stream().map(Allocation::taskGroup).collect(Collectors.toSet());
-        return services().stream()
-                .filter(name -> registrations(name).noneMatch(service -> groups.contains(service.group())))
-                .toList();
-    }
-
-    private Stream<ServiceBlock> registrations(String name) {
-        return registrations().filter(service -> service.name().equals(name));
-    }
-
-    private Stream<ServiceBlock> registrations() {
-        return Stream.concat(model.servicesInConsul().stream(), model.servicesInNomad().stream());
     }
 }

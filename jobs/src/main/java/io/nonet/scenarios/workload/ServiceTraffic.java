@@ -285,19 +285,6 @@ public final class ServiceTraffic implements AutoCloseable {
                 .count();
     }
 
-    /** The longest time without a good answer to any client, between two moments of the timeline. */
-    public Duration longestSilence(long from, long to) {
-        LongestGap gap = new LongestGap(from);
-        requests.stream()
-                .filter(answer -> !answer.isFailure())
-                .mapToLong(Answered::endNanos)
-                .filter(end -> end > from && end < to)
-                .sorted()
-                .forEach(gap::add);
-        gap.add(to);
-        return gap.longest();
-    }
-
     /** Stops the clients, and waits for their last answers. Safe to repeat. */
     @Override
     public void close() {

@@ -94,13 +94,6 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
         return startClients(service, () -> ServiceTraffic.discovering(cluster, service));
     }
 
-    /** Starts clients that request this path from the service, and waits for enough answers. */
-    public ServiceTraffic askFor(ServicePage page) {
-        return startClients(
-                page.service() + " for " + page.path(),
-                () -> ServiceTraffic.discovering(cluster, page.service(), page.path()));
-    }
-
     private ServiceTraffic startClients(String what, Supplier<ServiceTraffic> start) {
         ServiceTraffic traffic = step("start clients that ask service " + what, start);
         try {

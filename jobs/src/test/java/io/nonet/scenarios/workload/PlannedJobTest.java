@@ -1,6 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,15 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.jobs.internal.placement.Placement;
-import io.nonet.jobs.testing.TestingJob;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class PlannedJobTest {
     private final JobSpec job = job();
@@ -50,6 +42,7 @@ class PlannedJobTest {
                         + " clients' 2 processors. Lower its count.");
     }
 
+    /** Service n has no check; the others' checks request their names. */
     @Test
     void refusesBatchJobsWhereAJobMustRunOn() {
         JobFile file = new JobFile("my.nomad", "");
@@ -63,91 +56,6 @@ class PlannedJobTest {
         assertThatThrownBy(() -> PlannedJob.requireLongRunning(file, everywhere))
                 .hasMessageContaining("sysbatch");
         assertThatCode(() -> PlannedJob.requireLongRunning(file, job)).doesNotThrowAnyException();
-    }
-
-    @Test
-    void takesThePageFromAnHttpCheck() {
-        PlannedJob planned = new PlannedJob(TestingJob.job("""
-                {'Name': 'web', 'Services': [{'PortLabel': 'http', 'Checks': [
-                  {'Type': 'tcp'}, {'Type': 'http', 'Path': '/health'}]}]},
-                {'Name': 'other', 'Services': [{'Name': 'shop-web', 'PortLabel': 'http'}]}"""), Map.of("web", 2, "other", 3));
-
-        assertThat(planned.page()).contains(new ServicePage("shop-web", "/health", 5));
-        assertThat(planned.count()).isEqualTo(5);
-    }
-
-    @Test
-    void warnsOfEachServiceThatGetsNoRequests() {
-        PlannedJob planned = new PlannedJob(TestingJob.job("""
-                {'Name': 'web', 'Services': [{'Name': 'a', 'Checks': [{'Type': 'http', 'Path': '/'}]},
-                 {'Name': 'b'}, {'Name': 'c', 'Provider': 'nomad'}]}"""), Map.of("web", 2));
-
-        assertThat(planned.warnings(planned.pages()))
-                .satisfiesExactly(b -> assertThat(b).contains("service b", "--service b --request"), c -> assertThat(c)
-                        .contains("service c", "only in Consul"));
-        assertThat(planned.warnings(List.of()).get(0)).endsWith("Choose it with nonet try --service a.");
-    }
-
-    /** Service n has no check; the others' checks request their names. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-              |    | a/a b/b c/c d/d
-              | /x | a/x b/b c/c d/d
-            e |    | e/e
-            e | /x | e/x
-            n | /x | n/x
-            n |    | ''
-            """)
-    void clientsRequestFourServicesOrTheChosenOne(String service, String path, String expected) {
-        String checked = Stream.of("a", "b", "b", "c", "d", "e")
-                .map(name -> "{'Name': '" + name + "', 'Checks': [{'Type': 'http', 'Path': '/" + name + "'}]}")
-                .collect(joining(","));
-        JobSpec spec = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'n'}, " + checked + "]}");
-
-        List<ServicePage> pages =
-                new PlannedJob(spec, Map.of("web", 2)).pages(Optional.ofNullable(service), Optional.ofNullable(path));
-
-        assertThat(pages.stream().map(page -> page.service() + page.path()).collect(joining(" ")))
-                .isEqualTo(expected);
-    }
-
-    @Test
-    void leavesOutAServiceWithoutInstances() {
-        JobSpec spec = TestingJob.job(
-                "{'Name': 'web', 'Services': [{'Name': 'shop'}]}, {'Name': 'off', 'Services': [{'Name': 'old'}]}");
-        PlannedJob planned = new PlannedJob(spec, Map.of("web", 1, "off", 0));
-
-        assertThat(planned.warnings(List.of())).singleElement().asString().contains("service shop");
-        assertThat(planned.services()).containsExactly("shop");
-        assertThat(planned.servicesOutside(List.of())).containsExactly("shop");
-    }
-
-    @Test
-    void aServiceHasTheGroupsThatRegisterIt() {
-        JobSpec spec = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'shop'}]}, {'Name': 'worker'}");
-
-        assertThat(new PlannedJob(spec, Map.of()).groupsOf("shop").json().path("TaskGroups"))
-                .extracting(group -> group.path("Name").asText())
-                .containsExactly("web");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "'Checks': []",
-                "'Checks': [{'Type': 'tcp'}]",
-                "'Checks': [{'Type': 'http', 'Path': '/', 'Protocol': 'https'}]",
-                "'Checks': [{'Type': 'http', 'Path': '/', 'PortLabel': 'admin'}]",
-                "'Checks': [{'Type': 'http', 'Path': '/', 'Method': 'POST'}]",
-                "'Checks': [{'Type': 'http', 'Path': '/', 'Header': {'Host': ['shop']}}]",
-                "'Checks': [{'Type': 'http', 'Path': '/${meta.rack}'}]",
-                "'Checks': [{'Type': 'http', 'Path': '/'}], 'Provider': 'nomad'",
-                "'Checks': [{'Type': 'http', 'Path': '/'}], 'Name': 'shop-${meta.rack}'"
-            })
-    void hasNoPageThatClientsCannotRequest(String service) {
-        JobSpec spec = TestingJob.job("{'Name': 'web', 'Services': [{'PortLabel': 'http', " + service + "}]}");
-
-        assertThat(new PlannedJob(spec, Map.of("web", 1)).page()).isEmpty();
     }
 
     private static JobSpec job() {

@@ -313,11 +313,4 @@ public final class Survival {
                 .forEach(change -> byLines.putIfAbsent(change.lines(), change));
         return List.copyOf(byLines.values());
     }
-
-    /** @deprecated use {@link JobTried#leftOver}; this joins them, and is a dash if there are none */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static String leftOver(JobTried tried) {
-        return tried.leftOver().isEmpty() ? NONE : String.join("; ", tried.leftOver());
-    }
 }

@@ -11,9 +11,7 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.Failure;
 import io.nonet.reports.model.Words;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.Writer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -186,19 +184,5 @@ public final class JunitXml {
     static String visible(String untrusted) {
         // The only other characters that XML does not allow: https://www.w3.org/TR/xml/#charsets.
         return VisibleText.ofLines(untrusted).replaceAll("[\uFFFE\uFFFF]", "\uFFFD");
-    }
-
-    /** @deprecated use {@link #write(List, List)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(List<RunReport> runs, List<UnreadableRun> unreadable, Writer out) throws IOException {
-        out.write(write(runs, unreadable));
-    }
-
-    /** @deprecated use {@link #write(RunReport)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(RunReport run, Writer out) throws IOException {
-        out.write(write(run));
     }
 }

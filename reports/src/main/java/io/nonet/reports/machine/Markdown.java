@@ -9,8 +9,6 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
 import io.nonet.reports.model.Words;
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -236,19 +234,5 @@ public final class Markdown {
             case RunReport.Ending.RECORDED -> "📝";
             default -> "⚠️";
         };
-    }
-
-    /** @deprecated use {@link #write(List, List)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(List<RunReport> runs, List<UnreadableRun> unreadable, Writer out) throws IOException {
-        out.write(write(runs, unreadable));
-    }
-
-    /** @deprecated use {@link #write(RunReport)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(RunReport run, Writer out) throws IOException {
-        out.write(write(run));
     }
 }

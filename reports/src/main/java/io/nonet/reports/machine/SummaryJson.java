@@ -18,8 +18,6 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.StepTime;
 import io.nonet.reports.model.TypedCommand;
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 
 /** Writes runs as JSON; see {@code docs/formats/summary.md} and the schema {@code summary.schema.json}. */
@@ -192,19 +190,5 @@ public final class SummaryJson {
     private static void add(ObjectNode json, Counts counts) {
         json.put("ok", counts.ok()).put("fail", counts.fail()).put("info", counts.info());
         json.set("latencyMillis", MAPPER.valueToTree(counts.latencies()));
-    }
-
-    /** @deprecated use {@link #write(List, List)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(List<RunReport> runs, List<UnreadableRun> unreadable, Writer out) throws IOException {
-        out.write(write(runs, unreadable));
-    }
-
-    /** @deprecated use {@link #write(RunReport)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(RunReport run, Writer out) throws IOException {
-        out.write(write(run));
     }
 }

@@ -233,17 +233,4 @@ public record FaultReport(
                 MANY_NODES.matcher(all).replaceAll(found -> found.group().split(",", -1).length + " nodes");
         return Words.shortened(counted, MAX_LENGTH);
     }
-
-    /** @deprecated use the constructor with all components; this one does not say what is affected */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public FaultReport(String id, String kind, List<String> targets, Map<FaultStage, Reached> stages) {
-        this(
-                id,
-                kind,
-                targets,
-                Affected.ofTraffic(Optional.empty(), Optional.empty(), Optional.empty()),
-                false,
-                stages);
-    }
 }

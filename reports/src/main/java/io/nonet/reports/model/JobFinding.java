@@ -32,20 +32,6 @@ public record JobFinding(
         advice = List.copyOf(advice);
     }
 
-    /** @deprecated use the constructor with all components; this one has no excerpt and no problem */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public JobFinding(
-            String id,
-            Kind kind,
-            String step,
-            String text,
-            List<Place> places,
-            List<Advice> advice,
-            Optional<String> acceptedBecause) {
-        this(id, kind, step, text, "", places, advice, Optional.empty(), acceptedBecause);
-    }
-
     public enum Kind {
         /** The job is to blame. */
         FAILURE,
@@ -105,13 +91,6 @@ public record JobFinding(
                     ? told
                     : told + "\n" + ("In " + step + ": " + text).indent(2).stripTrailing();
         }
-        return textAndChanges();
-    }
-
-    /** @deprecated use {@link #description()}; this is its text and what to change, even if it has a problem */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public String textWithAdvice() {
         return textAndChanges();
     }
 

@@ -60,13 +60,6 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     private static final int MAX_STEP_LENGTH = 100;
     private static final int MAX_LENGTH = 300;
 
-    /** @deprecated use the constructor with all components; this one counts as not passed */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Narrative(String title, String outcome, List<String> story, String reason) {
-        this(title, false, outcome, story, reason);
-    }
-
     public static Narrative of(RunReport run) {
         String outcome = outcome(run);
         List<String> story = new ArrayList<>();

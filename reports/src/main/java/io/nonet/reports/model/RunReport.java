@@ -122,48 +122,6 @@ public record RunReport(
                 ClusterOutcome.NONE);
     }
 
-    /** Of a run on whose verdict no difference bears. */
-    public RunReport(
-            RunStarted started,
-            Optional<Placed> placed,
-            Ending ending,
-            long endNanos,
-            List<LaneGroup> lanes,
-            List<FaultReport> faults,
-            List<CheckResult> checks,
-            List<TimedObservation<Measurement>> measurements,
-            List<StepTime> stepTimes,
-            RequestStats requests,
-            List<JudgedHistory> histories,
-            List<Promised> promises,
-            List<JobTried> tried,
-            List<Failure> failures,
-            List<Entry> entries,
-            LeftOut leftOut,
-            List<String> attachments) {
-        this(
-                started,
-                placed,
-                ending,
-                endNanos,
-                lanes,
-                faults,
-                checks,
-                measurements,
-                stepTimes,
-                requests,
-                histories,
-                promises,
-                tried,
-                failures,
-                entries,
-                leftOut,
-                attachments,
-                List.of(),
-                List.of(),
-                Diagnosis.NONE);
-    }
-
     /**
      * The attachments about tasks, by their folders below {@code tasks/}. Those about the whole cluster come first, with an empty name. Then
      * each allocation has a folder, the worst first.
@@ -309,12 +267,6 @@ public record RunReport(
             Optional<String> error,
             Optional<StepKind> stepKind,
             Optional<String> id) {
-        /** @deprecated use the constructor with all components */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
-        public StepTime(String name, StepTime.Kind kind, long endNanos, long nanos, Optional<String> error) {
-            this(name, kind, endNanos, nanos, error, Optional.empty(), Optional.empty());
-        }
 
         boolean is(StepKind wanted) {
             return stepKind.equals(Optional.of(wanted));
@@ -351,13 +303,6 @@ public record RunReport(
 
         public Ending {
             reason = Words.shortened(reason, MAX_REASON);
-        }
-
-        /** @deprecated say whether the reason states the verdict; with this it does not */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
-        public Ending(Optional<Verdict> verdict, String reason, int lastLine, boolean cutOff) {
-            this(verdict, reason, false, lastLine, cutOff);
         }
 
         /** Of a run that JUnit did not count as skipped. */

@@ -42,16 +42,6 @@ public record ClusterSecrets(
         tokens = Map.copyOf(tokens);
     }
 
-    /** The secrets of a cluster without ACLs. */
-    public ClusterSecrets(
-            String caCertificatePem,
-            Map<String, Identity> byNode,
-            Identity operator,
-            String consulGossipKey,
-            String nomadGossipKey) {
-        this(caCertificatePem, byNode, operator, consulGossipKey, nomadGossipKey, Map.of());
-    }
-
     /**
      * Creates new secrets for every node and the operator; each call gives different ones.
      *

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
-import io.nonet.docker.LocalImage;
+import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Driver;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +27,7 @@ public final class PauseImage {
     }
 
     private static String script() {
-        try (InputStream script = requireNonNull(LocalImage.class.getResourceAsStream(SCRIPT), SCRIPT)) {
+        try (InputStream script = requireNonNull(DockerProvisioner.class.getResourceAsStream(SCRIPT), SCRIPT)) {
             return new String(script.readAllBytes(), UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

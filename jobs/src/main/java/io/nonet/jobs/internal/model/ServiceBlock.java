@@ -107,22 +107,6 @@ public record ServiceBlock(
         return check.port().isEmpty() ? port : check.port();
     }
 
-    /** The path of a check that clients can request, too; empty if there is none, or clients cannot know the service's name. */
-    public Optional<String> requestPath() {
-        // Clients send plain HTTP GET requests to the service's own port, without extra headers.
-        return checks.stream()
-                .filter(any -> !hasVariableInName() && proxy.isEmpty())
-                .filter(check -> check.type().equals("http")
-                        && !check.usesTls()
-                        && portOf(check).equals(port))
-                .map(check -> check.request().get())
-                .filter(request -> request.method().matches("|GET")
-                        && request.headers().isEmpty()
-                        && !request.path().contains("${"))
-                .map(CheckBlock.Request::path)
-                .findFirst();
-    }
-
     /** How long the service may pass after its task has died; empty if it has no check, and passes until Nomad removes it. */
     public Optional<Duration> timeToCritical() {
         return checks.stream().map(CheckBlock::timeToCritical).max(Comparator.naturalOrder());

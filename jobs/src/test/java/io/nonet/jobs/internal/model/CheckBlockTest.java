@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.jobs.testing.TestingJob;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CheckBlockTest {
@@ -26,13 +25,6 @@ class CheckBlockTest {
     @Test
     void allowsAScriptToBeLate() {
         assertThat(only("'Type': 'script'").timeToCritical()).isEqualTo(Duration.ofSeconds(43));
-    }
-
-    @Test
-    void clientsCanRequestACheckThatNamesTheServicesOwnPort() {
-        assertThat(service("'Type': 'http', 'Path': '/a', 'PortLabel': 'http', 'Method': 'GET', 'Protocol': 'http'")
-                        .requestPath())
-                .isEqualTo(Optional.of("/a"));
     }
 
     @Test

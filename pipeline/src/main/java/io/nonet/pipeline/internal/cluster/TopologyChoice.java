@@ -210,11 +210,6 @@ public final class TopologyChoice {
         inFile().or(() -> derived).flatMap(Topology::like).ifPresent(like -> told.add(like.folder()));
     }
 
-    /** As if the command line had {@code --offline}. */
-    public void goOffline() {
-        offline = true;
-    }
-
     /** Checks that the command line asks for no new cluster, since this option chooses a running one. */
     public void requireNoneWith(String option) {
         requireNone(shapeWords(), option);

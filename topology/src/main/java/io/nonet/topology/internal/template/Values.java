@@ -76,10 +76,6 @@ final class Values {
         return value.isTextual() && Hole.isIn(value.asText());
     }
 
-    static boolean hasUnknown(JsonNode value) {
-        return Hole.isIn(print(value));
-    }
-
     static boolean isUndefined(JsonNode value) {
         return value.isTextual() && Hole.isUndefined(value.asText());
     }
