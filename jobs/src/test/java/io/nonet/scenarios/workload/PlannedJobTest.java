@@ -13,6 +13,8 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.Placement;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlannedJobTest {
     private final JobSpec job = job();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -75,14 +76,15 @@ record NodeFiles(Path nodes, TimedObservation<?> first) {
         // Not Files.lines, which fails at bytes that are not UTF-8.
         try (BufferedReader lines = new BufferedReader(
                 new InputStreamReader(Files.newInputStream(nodes.resolveSibling(file)), StandardCharsets.UTF_8))) {
-            addLines(source, lines.lines()::iterator, readers);
+            addLines(source, lines.lines(), readers);
         }
     }
 
     /** Passes the lines of one log to each of these readers. */
-    void addLines(String source, Iterable<String> lines, List<Lines> readers) {
+    void addLines(String source, Stream<String> lines, List<Lines> readers) {
         Optional<Long> nanos = Optional.empty();
-        for (String line : lines) {
+        for (Iterator<String> rest = lines.iterator(); rest.hasNext(); ) {
+            String line = rest.next();
             // A line without a time belongs to the one before it.
             Optional<Long> own = nanos(line);
             nanos = own.isPresent() ? own : nanos;

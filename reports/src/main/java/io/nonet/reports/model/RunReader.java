@@ -397,7 +397,8 @@ public final class RunReader {
     /** For the run of a test. One of an earlier release has the agents' logs only if it has kept its files. Returns the names of these. */
     private List<String> addAgents(NodeFiles files) {
         AgentHistory agents = new AgentHistory(files.first());
-        agentLogs.forEach(own -> files.addLines(own.node() + "/" + own.service(), own.lines(), List.of(agents)));
+        agentLogs.forEach(
+                own -> files.addLines(own.node() + "/" + own.service(), own.lines().stream(), List.of(agents)));
         List<NodeFiles.Lines> readers = new ArrayList<>(agentLogs.isEmpty() ? List.of(agents) : List.of());
         if (!log.failures().isEmpty()) {
             readers.add(log::addLogLine);

@@ -29,24 +29,23 @@ final class Template {
     private final List<Tag> tags;
     private final Output output;
 
-    private Template(List<Line> lines, Language language, Scope scope) {
+    /** The syntax differs from the language where Ansible is told to keep the line feed after a statement */
+    private Template(List<Line> lines, Language language, Language syntax, Scope scope) {
         this.language = language;
         this.scope = scope;
-        this.tags = Tag.in(Line.join(lines), language);
+        this.tags = Tag.in(Line.join(lines), syntax);
         this.output = new Output(lines);
     }
 
     static List<Line> fill(List<Line> lines, Language language, Scope scope) {
         String header = lines.isEmpty() ? "" : lines.get(0).text();
-        if (language == Language.ANSIBLE && header.startsWith("#jinja2:")) {
-            // Blanks before a line mean nothing to an agent.
-            if (!header.matches("#jinja2:(\\s*+(lstrip|trim)_blocks\\s*+:\\s*+(True|False)\\s*+,?)*+\\s*+")) {
-                return List.of(lines.get(0).with(Hole.of("")));
-            }
-            boolean trims = !header.matches(".*trim_blocks\\s*+:\\s*+False.*");
-            return fill(lines.subList(1, lines.size()), trims ? language : Language.JINJA, scope);
+        boolean hasHeader = language == Language.ANSIBLE && header.startsWith("#jinja2:");
+        // Blanks before a line mean nothing to an agent.
+        if (hasHeader && !header.matches("#jinja2:(\\s*+(lstrip|trim)_blocks\\s*+:\\s*+(True|False)\\s*+,?)*+\\s*+")) {
+            return List.of(lines.get(0).with(Hole.of("")));
         }
-        Template template = new Template(lines, language, scope);
+        Language syntax = hasHeader && header.matches(".*trim_blocks\\s*+:\\s*+False.*") ? Language.JINJA : language;
+        Template template = new Template(lines.subList(hasHeader ? 1 : 0, lines.size()), language, syntax, scope);
         template.run(0, template.tags.size(), Set.of());
         return template.output.lines();
     }

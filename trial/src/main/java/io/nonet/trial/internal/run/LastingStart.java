@@ -56,7 +56,11 @@ public final class LastingStart implements TrialCluster {
         REFUSED
     }
 
-    /** @param ending why it has failed, or was refused */
+    /**
+     * What has become of one job.
+     *
+     * @param ending why it has failed, or was refused
+     */
     public record Outcome(AdaptedJob job, State state, Optional<Ending> ending) {
         public static Outcome refused(AdaptedJob job, String reason) {
             return new Outcome(
