@@ -94,6 +94,7 @@ class FollowOrRefuseTest {
                 "template: {src: missing.j2, dest: /etc/nomad.d/x.hcl}",
                 "lineinfile: {path: /etc/consul.d/consul.hcl, line: 'ui = true'}",
                 "lineinfile: {path: /etc/nomad.d/nomad.hcl, regexp: '(.*)10s', line: '\\g<1>1m', backrefs: yes}",
+                "somebody.tools.json_patch: {path: /etc/nomad.d/more.json, op: add}",
                 "include_role: {name: somebody.consul}"
             })
     void refusesAnotherEditWithItsLine(String task) {
@@ -106,6 +107,7 @@ class FollowOrRefuseTest {
             strings = {
                 "command: nomad config validate /etc/nomad.d/nomad.hcl",
                 "shell: nomad job run /opt/jobs/web.hcl > /tmp/answer.json",
+                "stat: {path: /etc/nomad.d/nomad.hcl}",
                 "lineinfile: {path: /etc/hosts, line: x}",
                 "file: {path: /etc/nomad.d/nomad.hcl, mode: '0600'}",
                 "{shell: 'rm /etc/nomad.d/nomad.hcl', when: false}"
@@ -154,6 +156,7 @@ class FollowOrRefuseTest {
                         varied,
                         TASKS,
                         "- set_fact: {grace: '{{ inventory_hostname }}'}\n  run_once: yes\n" + INSTALL),
+                playbook(TASKS, INSTALL + "- block: [{command: 'false'}]\n  rescue:\n  " + edit),
                 playbook("slow.yml", "- hosts: all\n  tasks:\n  " + edit),
                 Map.of(
                         "main.tf",

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 
 /** The files of settings that playbooks leave on one host. A task that may write an agent's file is followed, or else refused. Not thread-safe. */
 final class HostFiles {
-    private static final Pattern WRITING = Pattern.compile("template|copy|file|lineinfile|blockinfile|replace|ini_file"
-            + "|assemble|get_url|uri|unarchive|synchronize|git|patch|\\w*+\\.?(aws_s3|s3_object)|" + Task.COMMANDS);
+    /** Any other module that has a path may write there. */
+    private static final Pattern READING = Pattern.compile("stat|slurp|fetch|find|wait_for|acl|archive|debug|assert");
 
     private final Folder folder;
     /** By their paths on the host. A second one that may be there has a line feed and its source after that. */
@@ -61,7 +61,9 @@ final class HostFiles {
     }
 
     static boolean mayWrite(Task task) {
-        return WRITING.matcher(task.module()).matches();
+        return task.module().matches(Task.COMMANDS + "|file|lineinfile|blockinfile|replace")
+                || (!task.argument("dest", "path", "destfile").isMissingNode()
+                        && !READING.matcher(task.module()).matches());
     }
 
     List<AgentText> installed() {

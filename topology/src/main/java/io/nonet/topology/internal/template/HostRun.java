@@ -122,7 +122,7 @@ final class HostRun {
                         play.own.add(Values.map().put(prompt.path("name").asText(), Hole.of(""))));
         for (JsonNode choices : oneOrMany(entry.path("vars_files"))) {
             Optional<String> found = oneOrMany(choices).stream()
-                    .flatMap(name -> find(text(name, place), "vars/", place).stream())
+                    .flatMap(name -> near(place).find(text(name, place), "vars/").stream())
                     .findFirst();
             found.ifPresentOrElse(
                     file -> play.own.add(folder.variables(file)),
@@ -181,7 +181,8 @@ final class HostRun {
                 publish(role);
             });
         } else {
-            find(text(task.argument("file", "free_form"), place), "tasks/", place)
+            near(place)
+                    .find(text(task.argument("file", "free_form"), place), "tasks/")
                     .ifPresent(file -> publishImports(folder.tasks(file), place.in(file)));
         }
     }
@@ -280,6 +281,9 @@ final class HostRun {
             TaskPlace place = outer.when(entry).when(onOtherHost(entry)).withVariables(entry.path("vars"));
             if (entry.has("block")) {
                 tasks(entry.path("block"), place.in(place.file()));
+                tasks(
+                        entry.path("rescue"),
+                        place.in(place.file()).when(Values.map().put("when", "block_has_failed")));
                 tasks(entry.path("always"), place.in(place.file()));
             } else {
                 Task.of(entry).ifPresent(task -> task(task, place));
@@ -335,8 +339,8 @@ final class HostRun {
                     case "with_dict" ->
                         oneOrMany(new JinjaFunctions(all, List.of(), Map.of(), scope(place)).filter("dict2items"))
                                 .stream();
-                    case "with_fileglob" -> written.flatMap(glob -> matching(glob, place));
-                    case "with_first_found" -> firstFound(all, task, place).stream();
+                    case "with_fileglob" -> written.flatMap(glob -> near(place).matching(glob));
+                    case "with_first_found" -> near(place).firstFound(all, task).stream();
                     default -> Stream.of(Values.unknown());
                 };
         JsonNode control = task.entry().path("loop_control");
@@ -346,38 +350,6 @@ final class HostRun {
             rounds.add(place.withParameters(own.put(control.path("index_var").asText(), rounds.size())));
         });
         return rounds;
-    }
-
-    private Stream<JsonNode> matching(JsonNode glob, TaskPlace place) {
-        if (Values.isUnknown(glob)) {
-            return Stream.of(glob);
-        }
-        String name = Pattern.quote(Folder.name(print(glob))).replace("*", "\\E[^/]*\\Q");
-        return near("files/", place)
-                .map(start -> folder.below(Folder.resolveFolder(start, Folder.of(print(glob))), name))
-                .filter(paths -> !paths.isEmpty())
-                .limit(1)
-                .flatMap(List::stream)
-                .map(path -> Values.text("/" + path));
-    }
-
-    /** A name that depends on a fact is unknown only if some file could have it. */
-    private Optional<JsonNode> firstFound(JsonNode choices, Task task, TaskPlace place) {
-        String part =
-                task.module().contains("var") ? "vars/" : task.module().equals("template") ? "templates/" : "files/";
-        for (JsonNode choice : oneOrMany(choices)) {
-            List<JsonNode> starts = choice.has("paths") ? oneOrMany(choice.path("paths")) : List.of(Values.text("."));
-            for (JsonNode name : oneOrMany(choice.isObject() ? choice.path("files") : choice)) {
-                for (JsonNode start : starts) {
-                    String path = print(name).startsWith("/") ? print(name) : print(start) + "/" + print(name);
-                    if (!candidates(path, part, place).isEmpty()) {
-                        return Optional.of(Values.text(
-                                find(path, part, place).map("/"::concat).orElse(path)));
-                    }
-                }
-            }
-        }
-        return Optional.empty();
     }
 
     /** The missing variables that decide whether a task runs. Empty if it does not. */
@@ -428,12 +400,8 @@ final class HostRun {
                         .filter(name -> results.contains(name.replaceFirst("\\..*", "")))
                         .collect(Collectors.toSet());
                 files.apply(new HostFiles.Step(
-                        task,
-                        place.file(),
-                        scope(place),
-                        conditions,
-                        ofResults,
-                        (name, part) -> find(name, part, place)));
+                        task, place.file(), scope(place), conditions, ofResults, (name, part) -> near(place)
+                                .find(name, part)));
             }
         }
     }
@@ -457,12 +425,13 @@ final class HostRun {
     private void includeVariables(Task task, TaskPlace place, Set<String> conditions) {
         String name = text(task.argument("file", "free_form", "dir"), place);
         List<String> found = task.arguments().has("dir")
-                ? near("vars/", place)
+                ? near(place)
+                        .folders("vars/")
                         .map(start -> folder.below(Folder.resolveFolder(start, name), ".*\\.(ya?ml|json)"))
                         .filter(paths -> !paths.isEmpty())
                         .findFirst()
                         .orElse(List.of())
-                : candidates(name, "vars/", place);
+                : near(place).candidates(name, "vars/");
         Set<String> unsure = new HashSet<>(conditions);
         unsure.addAll(Hole.namesIn(name));
         if (task.arguments().properties().stream().anyMatch(key -> !key.getKey().matches("file|free_form|dir|name"))) {
@@ -478,7 +447,7 @@ final class HostRun {
     /** If its name is unknown, each file that could have it may run. */
     private void include(Task task, TaskPlace place) {
         String name = text(task.argument("file", "free_form"), place);
-        List<String> found = candidates(name, "tasks/", place);
+        List<String> found = near(place).candidates(name, "tasks/");
         TaskPlace inner = Hole.isIn(name) ? place.when(Values.map().put("when", Hole.of(Hole.namesIn(name)))) : place;
         found.stream()
                 .filter(file -> !Hole.isIn(name) || (!file.equals(place.file()) && !file.matches(".*/main\\.ya?ml")))
@@ -491,21 +460,6 @@ final class HostRun {
         if (found.isEmpty() && !Hole.isIn(name)) {
             refuseIfOfAgent(name, task.entry(), place);
         }
-    }
-
-    /** The file of this name. If it has holes, they are all files that it could name. */
-    private List<String> candidates(String name, String part, TaskPlace place) {
-        if (!Hole.isIn(name)) {
-            return find(name, part, place).stream().toList();
-        }
-        String pattern = Pattern.quote(Hole.shown(Folder.name(name))).replaceAll("\\*++", "\\\\E[^/]*\\\\Q");
-        String below = Hole.isIn(Folder.of(name)) ? "" : Folder.of(name);
-        return near(part, place)
-                .map(start -> folder.below(
-                        Folder.resolveFolder(start, below), (below.equals(Folder.of(name)) ? "" : "(.*/)?") + pattern))
-                .filter(paths -> !paths.isEmpty())
-                .findFirst()
-                .orElse(List.of());
     }
 
     private void refuseIfUnknown(String name, Optional<String> found, JsonNode entry, TaskPlace place) {
@@ -532,16 +486,8 @@ final class HostRun {
         return isTooMuch;
     }
 
-    private Optional<String> find(String name, String part, TaskPlace place) {
-        return folder.find(name, near(part, place));
-    }
-
-    /** The folders in which Ansible looks for a file. Tasks are first looked for beside the one that includes them. */
-    private Stream<String> near(String part, TaskPlace place) {
-        return Stream.concat(
-                part.equals("tasks/") ? Stream.of(Folder.of(place.file())) : Stream.empty(),
-                Stream.concat(place.rolesOutwards(), Stream.of(Folder.of(place.file()), Folder.of(play.file)))
-                        .flatMap(near -> Stream.of(near + part, near)));
+    private SearchPath near(TaskPlace place) {
+        return new SearchPath(folder, place, play.file);
     }
 
     private String text(JsonNode value, TaskPlace place) {
@@ -570,7 +516,7 @@ final class HostRun {
 
             @Override
             public Optional<String> template(String name) {
-                return HostRun.this.find(name, "templates/", place).map(folder::include);
+                return near(place).find(name, "templates/").map(folder::include);
             }
         });
     }
