@@ -1,5 +1,7 @@
 package io.nonet.cluster.internal;
 
+import java.util.regex.Pattern;
+import java.util.Arrays;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -27,6 +29,10 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
     private static final int MOST_ENTRIES = 50_000;
     private static final int MOST_BYTES = 64 << 20;
     private static final int LARGEST = 256 << 10;
+
+    /** Documents and pictures, and the secrets that no node gets. */
+    private static final Pattern OF_NO_EFFECT =
+            Pattern.compile("(?is).*(\\.(md|png|jpe?g|svg|pdf|pem|key|crt|p12|tfstate)|(^|/)(id_\\w++|license))");
 
     private final Path folder;
     private final String name;
@@ -71,7 +77,11 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
         String relative = folder.relativize(path).toString();
-        if (!isVisible(path) || attributes.isOther() || !AgentTexts.isWorthReading(relative)) {
+        if (!isVisible(path) || attributes.isOther() || OF_NO_EFFECT.matcher(relative).matches()) {
+            return FileVisitResult.CONTINUE;
+        }
+        if (!AgentTexts.isWorthReading(relative)) {
+            texts.put(relative, checksum(path, attributes.size()));
             return FileVisitResult.CONTINUE;
         }
         byte[] content = {};
@@ -93,6 +103,15 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
             }
         }
         return FileVisitResult.CONTINUE;
+    }
+
+    /** It stands for the text of a file that is not read, so that a rehearsal can tell whether that has changed. */
+    private static String checksum(Path path, long size) {
+        try {
+            return size + " " + (size > LARGEST ? 0 : Arrays.hashCode(Files.readAllBytes(path)));
+        } catch (IOException e) {
+            return Long.toString(size);
+        }
     }
 
     /** Any other program's file is skipped if it cannot be read. */

@@ -57,7 +57,7 @@ public final class AgentTexts {
     /**
      * All of a folder. It notes what it skips, assumes or has to ask.
      *
-     * @param files by their paths below the folder
+     * @param files by their paths below the folder. Of one that is not {@linkplain #isWorthReading worth reading}, a checksum will do
      * @param values each is {@code [KIND:]NAME=VALUE}
      */
     public static List<AgentText> in(Map<String, String> files, List<String> values, Remarks remarks) {
@@ -75,9 +75,11 @@ public final class AgentTexts {
                 }
             });
         }
+        Map<String, String> all = Map.copyOf(real);
+        real.keySet().removeIf(path -> !isWorthReading(path));
         Folder folder = new Folder(real);
         List<AgentText> texts = new AgentTexts(folder, new GivenValues(values), remarks).all();
-        remarks.keep(real, folder.included);
+        remarks.keep(all, folder.included);
         return texts;
     }
 
