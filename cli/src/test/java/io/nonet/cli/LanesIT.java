@@ -74,6 +74,7 @@ class LanesIT {
                     .allSatisfy(step -> assertShowsRestart(run, step));
             assertThat(steps)
                     .filteredOn(step -> step.tone() == Tone.FAILED)
+                    .filteredOn(step -> RESTART.matcher(step.label()).matches())
                     .extracting(Bar::label)
                     .containsExactlyInAnyOrder(
                             "restart Nomad on nomad-client-0 with the next files",

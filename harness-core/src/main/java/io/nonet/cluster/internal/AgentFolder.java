@@ -1,7 +1,5 @@
 package io.nonet.cluster.internal;
 
-import java.util.regex.Pattern;
-import java.util.Arrays;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -19,10 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Reads the folder of {@code --like}. It opens no keys, certificates or hidden files, except {@code .env}. */
 public final class AgentFolder extends SimpleFileVisitor<Path> {
@@ -77,7 +77,9 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
         String relative = folder.relativize(path).toString();
-        if (!isVisible(path) || attributes.isOther() || OF_NO_EFFECT.matcher(relative).matches()) {
+        if (!isVisible(path)
+                || attributes.isOther()
+                || OF_NO_EFFECT.matcher(relative).matches()) {
             return FileVisitResult.CONTINUE;
         }
         if (!AgentTexts.isWorthReading(relative)) {

@@ -192,7 +192,13 @@ class FollowOrRefuseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"roles/nomad/templates/disk.j2", "roles/nomad/files/nomad.service", "group_vars/all.yml", "filter_plugins/own.py"})
+    @ValueSource(
+            strings = {
+                "roles/nomad/templates/disk.j2",
+                "roles/nomad/files/nomad.service",
+                "group_vars/all.yml",
+                "filter_plugins/own.py"
+            })
     void aChangedFileThatWasNotReadIsADifference(String file) {
         String gated = AGENT + "{% if has_disk is defined %}\n{% include 'disk.j2' %}\n{% endif %}";
         AgentChange change = new AgentChange(
