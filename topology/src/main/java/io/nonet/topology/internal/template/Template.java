@@ -25,13 +25,16 @@ final class Template {
     private static final Pattern CHANGE = Pattern.compile("(\\w++)\\.(?:append|extend|update|insert|pop)\\(");
 
     private final Language language;
+    /** It differs from the language where Ansible is told to keep the line feed after a statement. */
+    private final Language syntax;
+
     private final Scope scope;
     private final List<Tag> tags;
     private final Output output;
 
-    /** The syntax differs from the language where Ansible is told to keep the line feed after a statement */
     private Template(List<Line> lines, Language language, Language syntax, Scope scope) {
         this.language = language;
+        this.syntax = syntax;
         this.scope = scope;
         this.tags = Tag.in(Line.join(lines), syntax);
         this.output = new Output(lines);
@@ -45,9 +48,12 @@ final class Template {
             return List.of(lines.get(0).with(Hole.of("")));
         }
         Language syntax = hasHeader && header.matches(".*trim_blocks\\s*+:\\s*+False.*") ? Language.JINJA : language;
-        Template template = new Template(lines.subList(hasHeader ? 1 : 0, lines.size()), language, syntax, scope);
-        template.run(0, template.tags.size(), Set.of());
-        return template.output.lines();
+        return new Template(lines.subList(hasHeader ? 1 : 0, lines.size()), language, syntax, scope).filled();
+    }
+
+    private List<Line> filled() {
+        run(0, tags.size(), Set.of());
+        return output.lines();
     }
 
     /** All that a template prints. */
@@ -347,7 +353,8 @@ final class Template {
         Optional<String> text = scope.source.template(print(name));
         Map<String, JsonNode> before = new HashMap<>(scope.own);
         String lineFeed = "";
-        for (Line line : fill(Line.of(text.orElse(print(Values.unknown(name)) + "\n\n")), language, scope)) {
+        List<Line> lines = Line.of(text.orElse(print(Values.unknown(name)) + "\n\n"));
+        for (Line line : new Template(lines, language, syntax, scope).filled()) {
             output.value(lineFeed + line.text(), tag, line.under(conditions).conditions());
             lineFeed = "\n";
         }
