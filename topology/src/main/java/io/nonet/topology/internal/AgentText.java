@@ -58,6 +58,10 @@ public record AgentText(String file, String path, String kind, Use use, List<Lin
             return lines.stream().map(Line::text).collect(Collectors.joining("\n"));
         }
 
+        public static List<Line> under(List<Line> lines, Set<String> more) {
+            return lines.stream().map(line -> line.under(more)).toList();
+        }
+
         public Line with(String other) {
             return new Line(other, number, conditions);
         }

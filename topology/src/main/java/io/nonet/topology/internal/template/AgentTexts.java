@@ -170,8 +170,9 @@ public final class AgentTexts {
     private List<Filling> fillings(String file) {
         String text = folder.text(file);
         // Few of Terraform's files have to do with settings, and their values cost time.
-        boolean isWorthIt =
-                !file.endsWith(".tf") || AgentText.hasAgentsKeys(text) || text.matches("(?s).*\\.(hcl|json).*");
+        if (file.endsWith(".tf") && !AgentText.hasAgentsKeys(text) && !text.matches("(?s).*\\.(hcl|json).*")) {
+            return List.of();
+        }
         List<Filling> fillings = new ArrayList<>();
         for (String kind : given.kinds().isEmpty() ? List.of("") : given.kinds()) {
             Map<String, JsonNode> values = given.of(List.of(kind));
@@ -182,7 +183,7 @@ public final class AgentTexts {
                             .toList();
             Language language = calls.isEmpty() ? languageOf(file) : Language.TERRAFORM;
             List<Scope.Source> sources = calls.isEmpty() ? List.of(nearby(file)) : calls;
-            for (int call = 0; call < sources.size() && isWorthIt; call++) {
+            for (int call = 0; call < sources.size(); call++) {
                 Scope scope = new Scope(values, sources.get(call));
                 fillings.add(new Filling(
                         sources.size() == 1 ? kind : kind + (char) ('a' + call % 26) + (call < 26 ? "" : call / 26),

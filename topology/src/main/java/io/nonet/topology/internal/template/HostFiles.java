@@ -167,7 +167,8 @@ final class HostFiles {
             AgentText text = file.getValue();
             if ((text.path() + "/").startsWith(path.replaceFirst("/$", "") + "/")) {
                 files.compute(
-                        key, (any, old) -> conditions.isEmpty() ? null : text.with(under(text.lines(), conditions)));
+                        key,
+                        (any, old) -> conditions.isEmpty() ? null : text.with(Line.under(text.lines(), conditions)));
             }
         }
     }
@@ -229,7 +230,8 @@ final class HostFiles {
         }
         files.put(
                 files.containsKey(path) ? path + "\n" + name : path,
-                new AgentText(name, path, "", AgentText.Use.INSTALLED, under(lines, conditions), step.scope.unset));
+                new AgentText(
+                        name, path, "", AgentText.Use.INSTALLED, Line.under(lines, conditions), step.scope.unset));
     }
 
     /** The lines of an argument, with their numbers in the task's file. */
@@ -251,9 +253,5 @@ final class HostFiles {
                 .result()
                 .filter(any -> isKnown)
                 .ifPresentOrElse(lines -> files.put(path, text.with(lines)), () -> skip(step, path));
-    }
-
-    static List<Line> under(List<Line> lines, Set<String> conditions) {
-        return lines.stream().map(line -> line.under(conditions)).toList();
     }
 }

@@ -154,7 +154,7 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
                 ? Math.max(1, number)
                 : lines.get(Math.min(from, lines.size() - 1)).number();
         List<Line> all = new ArrayList<>(lines.subList(0, from));
-        all.addAll(conditions.isEmpty() ? List.of() : HostFiles.under(lines.subList(from, to), conditions));
+        all.addAll(conditions.isEmpty() ? List.of() : Line.under(lines.subList(from, to), conditions));
         text.lines().forEach(line -> all.add(new Line(line, own, conditions)));
         all.addAll(lines.subList(to, lines.size()));
         return all;

@@ -241,6 +241,6 @@ final class Script {
             files.add(new Written(path, machine, new ArrayList<>()));
             return files.get(files.size() - 1);
         });
-        written.lines().addAll(HostFiles.under(body, unknown));
+        written.lines().addAll(Line.under(body, unknown));
     }
 }
