@@ -22,7 +22,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -462,16 +462,16 @@ public class Chaos {
      * @throws FaultException if something could not be healed; everything else was
      */
     public Healed healAll() {
-        return new Repair(false).run();
+        return new HealAll(false).run();
     }
 
     /** Starts a cluster that was stopped: like {@link #healAll}, but it starts all machines even if repair is disabled. */
     public Healed startAndHealAll() {
-        return new Repair(true).run();
+        return new HealAll(true).run();
     }
 
     /** Heals everything once: the faults in the journal, and whatever else keeps machines from working. */
-    private final class Repair {
+    private final class HealAll {
         private static final String RESTORE = "restore what no recorded fault has broken";
 
         /** What was wrong although no fault in the journal caused it, such as {@code consul-0 was off}. */
@@ -482,13 +482,13 @@ public class Chaos {
 
         private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
-        private final boolean repairs = !Help.isDisabled(cluster.timeline());
+        private final boolean repairs = !Repair.isDisabled(cluster.timeline());
         private final boolean startsAll;
 
-        /** Those of the leftovers that the caller has asked for, and that are no help. */
+        /** The leftovers that the caller has asked to fix. They do not count as repairs by Nonet. */
         private final List<String> ordered = new ArrayList<>();
 
-        Repair(boolean startsAll) {
+        HealAll(boolean startsAll) {
             this.startsAll = startsAll;
         }
 
@@ -501,11 +501,12 @@ public class Chaos {
             if (repaired.isEmpty()) {
                 verify.run();
             } else {
-                Help.give(cluster.timeline(), RESTORE + ": " + String.join(", ", repaired), verify);
+                Repair.perform(cluster.timeline(), RESTORE + ": " + String.join(", ", repaired), verify);
             }
             if (!repairs) {
                 List<String> halted = cluster.readiness().halted();
-                Help.leaveOut(cluster.timeline(), RESTORE + (halted.isEmpty() ? "" : ": " + String.join(", ", halted)));
+                Repair.leaveOut(
+                        cluster.timeline(), RESTORE + (halted.isEmpty() ? "" : ": " + String.join(", ", halted)));
             }
             if (!failures.isEmpty()) {
                 throw new FaultException("Not everything could be healed: " + String.join("; ", failures));

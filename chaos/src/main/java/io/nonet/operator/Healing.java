@@ -12,7 +12,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.UnfinishedOperation;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
@@ -57,7 +57,7 @@ record Healing(Session session) {
     Healed healAll(Function<Chaos, Healed> healing) {
         List<UnfinishedOperation> harmless = abandoned().stream()
                 .filter(operation ->
-                        operation.isHarmless() && !Help.isDisabled(cluster().timeline()))
+                        operation.isHarmless() && !Repair.isDisabled(cluster().timeline()))
                 .toList();
         List<Healed> healed = new ArrayList<>();
         if (!harmless.isEmpty() && nodeWithoutMachine().isEmpty()) {
@@ -139,13 +139,13 @@ record Healing(Session session) {
         Cluster cluster = cluster();
         try {
             if (cluster.topology().acl() && cluster.topology().hasConsul()) {
-                Help.give(
+                Repair.perform(
                         cluster.timeline(),
                         "give Consul's agents their tokens again",
                         cluster.consulSystem()::restoreTokens);
             }
             if (cluster.topology().vault()) {
-                Help.give(cluster.timeline(), "give Nomad its access to Vault again", cluster.vault()::admitNomad);
+                Repair.perform(cluster.timeline(), "give Nomad its access to Vault again", cluster.vault()::admitNomad);
             }
         } catch (ClientException e) {
             note("Cannot check yet whether the agents' tokens exist: " + e.getMessage());

@@ -7,7 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.operator.internal.Caller;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
@@ -114,7 +114,7 @@ record Session(
                     && seen.observation() instanceof Step step
                     && step.stage() == StepStage.STARTED
                     && !step.isWarning()
-                    && !step.id().equals(Optional.of(Help.STEP_ID))) {
+                    && !step.id().equals(Optional.of(Repair.STEP_ID))) {
                 listener.step(step.description());
             }
         };

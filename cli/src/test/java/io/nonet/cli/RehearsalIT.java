@@ -176,7 +176,7 @@ class RehearsalIT {
     }
 
     @Test
-    void aDrainedClientGetsNoHelp() throws Exception {
+    void aDrainedClientGetsNoRepair() throws Exception {
         String draining = CLIENT + "leave_on_interrupt = true\nclient { drain_on_shutdown { deadline = \"10s\" } }\n";
         write("today", SERVER, draining);
         write("next", SERVER, draining + "client { gc_interval = \"5m\" }");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class TryLikeIT {
         assertThat(kept.at("/disturbances/0/requests").asInt()).isPositive();
         assertThat(drained.findValuesAsText("id")).contains("drain-on-shutdown");
         String run = Files.readString(folder.resolve("runs/latest/run.json"));
-        assertThat(run.indexOf(Help.STEP_ID))
+        assertThat(run.indexOf(Repair.STEP_ID))
                 .as("Nonet helps only after the round was saved")
                 .isGreaterThan(run.indexOf("staysIneligible"));
         assertThat(run).contains("staysIneligible");

@@ -88,7 +88,7 @@ public final class ApiRequest {
     }
 
     /** Extends the timeout of this call, for queries that the agent holds open. */
-    public ApiRequest patience(Duration more) {
+    public ApiRequest extraTimeout(Duration more) {
         limit = limit.plus(more);
         return this;
     }

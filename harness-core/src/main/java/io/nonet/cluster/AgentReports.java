@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
@@ -93,7 +93,7 @@ final class AgentReports {
             HttpApi api = api(system.agent(), question.node().name());
             answers.put(
                     question,
-                    Patience.call(
+                    TimeoutRetry.call(
                             system.shortLimit(question.node()),
                             limit -> api.withCallTimeout(limit)
                                     .get(question.path())

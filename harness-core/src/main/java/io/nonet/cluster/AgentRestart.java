@@ -68,7 +68,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
                 : 0;
         // Consul goes on running the checks while Nomad restarts.
         Set<String> passed = catchesUp && agent == Agent.CONSUL ? passingChecks() : Set.of();
-        Duration patience = machine.hostSpeed()
+        Duration timeout = machine.hostSpeed()
                 .stretch(limit)
                 .plus(catchesUp ? new AgentSystem(cluster, agent).timers().slack() : Duration.ZERO);
         justBefore.run();
@@ -76,7 +76,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
         cluster.reports().forget(node, agent);
         Set<String> processes = new HashSet<>();
         await(
-                patience,
+                timeout,
                 () -> agentProblem(applied, catchesUp),
                 () -> {
                     processes.add(isUpgrade ? "" : machine.services().processId(Service.of(agent)));
@@ -85,7 +85,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
                 },
                 () -> Boot.endOfLog(machine, Service.of(agent)) + (isUpgrade ? IF_NOT_STARTED : ""));
         if (!passed.isEmpty()) {
-            await(patience, () -> checksProblem(passed, isUpgrade), () -> false, () -> isUpgrade ? IF_NOT_PASSING : "");
+            await(timeout, () -> checksProblem(passed, isUpgrade), () -> false, () -> isUpgrade ? IF_NOT_PASSING : "");
         }
     }
 
@@ -95,13 +95,10 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
      * @param advice follows the last problem in the exception's message
      */
     private void await(
-            Duration patience,
-            Supplier<Optional<String>> problem,
-            BooleanSupplier isHopeless,
-            Supplier<String> advice) {
+            Duration timeout, Supplier<Optional<String>> problem, BooleanSupplier isHopeless, Supplier<String> advice) {
         long start = cluster.timeline().nanos();
         new Procedure(cluster)
-                .lastProblem(patience, () -> problem.get().map(found -> node.name() + ": " + found), isHopeless)
+                .lastProblem(timeout, () -> problem.get().map(found -> node.name() + ": " + found), isHopeless)
                 .ifPresent(last -> {
                     throw new NotReadyException(
                             cluster.name(),

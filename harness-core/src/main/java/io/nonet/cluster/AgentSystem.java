@@ -9,10 +9,10 @@ import io.nonet.client.RaftConfiguration;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.ClusterSystem;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -149,7 +149,7 @@ public class AgentSystem {
 
     private boolean answers(NodeSpec node, BooleanSupplier isSilenceExplained) {
         try {
-            return Patience.call(
+            return TimeoutRetry.call(
                     shortLimit(node),
                     limit -> {
                         ping(node, limit);
@@ -222,8 +222,8 @@ public class AgentSystem {
     }
 
     /** For an agent that its servers no longer know, which it would notice only late. */
-    void restartToHelp(NodeSpec node) {
-        Help.give(
+    void restartAsRepair(NodeSpec node) {
+        Repair.perform(
                 cluster.timeline(),
                 "restart " + agent.title() + " on " + node.name() + ", so that it registers again",
                 () -> restart(node));
@@ -322,7 +322,7 @@ public class AgentSystem {
      * @param leads whether a server is the leader by these answers
      */
     private Poll findLeader(List<NodeSpec> asked, Duration first, BiPredicate<NodeSpec, Map<NodeSpec, String>> leads) {
-        return Patience.until(
+        return TimeoutRetry.until(
                 first,
                 limit -> {
                     Map<NodeSpec, String> answers = new LinkedHashMap<>();
@@ -364,7 +364,7 @@ public class AgentSystem {
         } catch (ApiException e) {
             return new SeenLeader("error " + e.status() + " (" + e.body().strip() + ")", false);
         } catch (ClientException | MachineException e) {
-            return new SeenLeader("no answer (" + e.getMessage() + ")", Patience.isTimeout(e));
+            return new SeenLeader("no answer (" + e.getMessage() + ")", TimeoutRetry.isTimeout(e));
         }
     }
 

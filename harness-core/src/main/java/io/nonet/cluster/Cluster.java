@@ -9,7 +9,7 @@ import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -594,7 +594,7 @@ public final class Cluster implements AutoCloseable {
      * out. It holds until the end of the test; if a class's set-up calls it, in all tests of that class.
      */
     public void disableRepair() {
-        Help.disable(timeline);
+        Repair.disable(timeline);
     }
 
     public Timeline timeline() {

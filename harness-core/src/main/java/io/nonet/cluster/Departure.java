@@ -5,7 +5,7 @@ import io.nonet.client.MemberStatus;
 import io.nonet.client.RaftServer;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.observe.Observation;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -94,7 +94,7 @@ record Departure(Cluster cluster, NodeSpec node) {
                         .lastProblem(TO_BE_ADDED, missing, () -> false)
                         .isPresent()
                 && canLeave(nomad)) {
-            Help.give(cluster.timeline(), "make " + node.name() + " leave Nomad and join again", () -> {
+            Repair.perform(cluster.timeline(), "make " + node.name() + " leave Nomad and join again", () -> {
                 leaveNomad();
                 cluster.shell(node).run("sv up /etc/service/nomad");
             });

@@ -276,7 +276,7 @@ public final class NodeChanges {
                                     .collect(Collectors.joining(" ")) + " -mindepth 1 ! -path " + ClientDisk.FOLDER
                             + " -delete");
         }
-        procedure.help(
+        procedure.repair(
                 "make the servers forget the old ids of " + names(nodes),
                 () -> nodes.forEach(node -> new Departure(cluster, node).forget(true)));
         Parallel.forEach(machines, machine -> agentsOf(machine.node())
@@ -285,7 +285,7 @@ public final class NodeChanges {
             procedure.await(system.agent().title() + " has a leader", () -> system.selfDeclaredLeader()
                     .isPresent());
             if (cluster.hasAcls(system.agent()) && system.agent() == Agent.CONSUL) {
-                procedure.retryAsHelp("create the ACL tokens of Consul", system::restoreTokens);
+                procedure.retryAsRepair("create the ACL tokens of Consul", system::restoreTokens);
             } else if (cluster.hasAcls(system.agent())) {
                 // No agent uses it, and without it nobody could look at the cluster.
                 procedure.retry("create the operator's token in Nomad", system::restoreTokens);
@@ -293,7 +293,7 @@ public final class NodeChanges {
             // They would take up to a minute to notice that the servers do not know them.
             system.agents().stream()
                     .filter(node -> !nodes.contains(node) && system.canRestart(node))
-                    .forEach(system::restartToHelp);
+                    .forEach(system::restartAsRepair);
         }
         awaitAgents(nodes);
         nodes.forEach(node -> new Departure(cluster, node).rejoinNomad());
@@ -369,7 +369,7 @@ public final class NodeChanges {
                 .collect(Collectors.joining(" "));
         for (NodeSpec client : cluster.topology().nomadClients()) {
             if (!client.is(Role.NOMAD_SERVER) && cluster.nomadSystem().answers(client)) {
-                procedure.help("run nomad node config -update-servers " + servers + " on " + client.name(), () -> {
+                procedure.repair("run nomad node config -update-servers " + servers + " on " + client.name(), () -> {
                     try {
                         cluster.nomad(client).agent().setServers(List.of(servers.split(" ", -1)));
                     } catch (ClientException e) {

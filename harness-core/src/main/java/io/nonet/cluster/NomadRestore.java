@@ -9,7 +9,7 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.Services;
 import io.nonet.cluster.Snapshots.ForeignJobs;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.VersionNumber;
@@ -172,7 +172,7 @@ final class NomadRestore {
             purgeOtherClients(client);
             removeOtherServices(client);
             // A client never starts an allocation again that has run and ended, although the snapshot calls it running.
-            procedure.retryAsHelp("replace the allocations that have ended since the snapshot", () -> running(client)
+            procedure.retryAsRepair("replace the allocations that have ended since the snapshot", () -> running(client)
                     .forEach((id, node) -> {
                         if (!running.contains(id) && nodeIds.contains(node)) {
                             client.allocations().stop(id);
@@ -191,7 +191,7 @@ final class NomadRestore {
         // A client ignores allocations that are older than those it knows, until it restarts.
         for (NodeSpec node : nomad.inRollingOrder(cluster.topology().nomadClients())) {
             if (nomad.answers(node)) {
-                Help.give(
+                Repair.perform(
                         cluster.timeline(),
                         "restart Nomad on " + node.name() + ", so that it takes the restored allocations",
                         () -> nomad.restart(node));

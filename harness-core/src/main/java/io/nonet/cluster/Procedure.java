@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Step;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.observe.internal.WaitNotice;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -44,14 +44,14 @@ record Procedure(Cluster cluster) {
         });
     }
 
-    /** A step that is {@link Help}, and so may be left out. */
-    void help(String what, Runnable help) {
-        Help.give(cluster.timeline(), what, help);
+    /** A step that is {@link Repair}, and so may be left out. */
+    void repair(String what, Runnable repair) {
+        Repair.perform(cluster.timeline(), what, repair);
     }
 
-    /** {@link #retry} for calls that are {@link Help}. */
-    void retryAsHelp(String what, Runnable calls) {
-        help(what, () -> repeat(what, calls));
+    /** {@link #retry} for calls that are {@link Repair}. */
+    void retryAsRepair(String what, Runnable calls) {
+        repair(what, () -> repeat(what, calls));
     }
 
     void warn(String text) {

@@ -1,6 +1,6 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -32,7 +32,7 @@ final class Reachability {
             Machine machine = cluster.machine(node);
             // The name of a port begins with that of its service, such as CONSUL_RPC.
             Service service = Service.valueOf(port.name().replaceFirst("_.*", ""));
-            String printed = Patience.until(
+            String printed = TimeoutRetry.until(
                     machine.hostSpeed().stretch(ANSWER),
                     limit -> probe(machine, probes.keySet(), limit),
                     seen -> probes.entrySet().stream()

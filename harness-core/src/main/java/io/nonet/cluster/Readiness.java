@@ -11,7 +11,7 @@ import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.observe.internal.WaitNotice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -189,18 +189,18 @@ public final class Readiness {
     public Optional<Duration> heal(Duration limit) {
         long start = cluster.timeline().nanos();
         recover(limit, limit.dividedBy(2));
-        return Help.wasGivenSince(cluster.timeline(), start)
+        return Repair.wasPerformedSince(cluster.timeline(), start)
                 ? Optional.empty()
                 : Optional.of(cluster.timeline().since(start));
     }
 
-    private void recover(Duration limit, Duration patience) {
-        RecoveryHelp help = new RecoveryHelp(cluster, patience);
+    private void recover(Duration limit, Duration gracePeriod) {
+        RecoveryRepair repair = new RecoveryRepair(cluster, gracePeriod);
         long start = cluster.timeline().nanos();
         List<String> hopeless = new ArrayList<>();
         awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, () -> {
-            help.run();
-            List<String> now = Help.isDisabled(cluster.timeline()) ? needingRepair() : List.of();
+            repair.run();
+            List<String> now = Repair.isDisabled(cluster.timeline()) ? needingRepair() : List.of();
             // Twice in a row, since another process may be in the middle of a restart.
             if (!now.isEmpty() && now.equals(hopeless)) {
                 throw new NotReadyException(cluster.name(), cluster.timeline().since(start), now);
@@ -210,7 +210,7 @@ public final class Readiness {
         }));
         if (hasWarned.get()) {
             // The wait has passed over a problem, which may be such a client.
-            help.endShutdownDrains();
+            repair.endShutdownDrains();
         }
     }
 
@@ -239,10 +239,10 @@ public final class Readiness {
     }
 
     /** The timers are read only at the limit: most waits end before, and at their start the agents may be down. */
-    private void awaitWithSlack(Duration limit, Runnable help) {
+    private void awaitWithSlack(Duration limit, Runnable repair) {
         long start = System.nanoTime();
         try {
-            await(limit, stages, help);
+            await(limit, stages, repair);
         } catch (NotReadyException e) {
             if (System.nanoTime() - start < limit.toNanos()) {
                 // It was hopeless.
@@ -255,7 +255,7 @@ public final class Readiness {
             if (longer.minus(limit).toSeconds() == 0) {
                 throw e;
             }
-            await(limit, longer, stages, help);
+            await(limit, longer, stages, repair);
         }
     }
 
@@ -287,12 +287,12 @@ public final class Readiness {
         };
     }
 
-    /** @param help called after each check that failed */
-    private void await(Duration limit, List<List<Condition>> wanted, Runnable help) {
-        await(Duration.ZERO, limit, wanted, help);
+    /** @param repair called after each check that failed */
+    private void await(Duration limit, List<List<Condition>> wanted, Runnable repair) {
+        await(Duration.ZERO, limit, wanted, repair);
     }
 
-    private void await(Duration spent, Duration limit, List<List<Condition>> wanted, Runnable help) {
+    private void await(Duration spent, Duration limit, List<List<Condition>> wanted, Runnable repair) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
 
         WaitNotice notice = new WaitNotice(cluster.timeline(), limit.minus(spent));
@@ -308,7 +308,7 @@ public final class Readiness {
                         recordWait();
                         if (!failing.isEmpty()) {
                             notice.update(awaited());
-                            help.run();
+                            repair.run();
                         }
                         return failing.isEmpty();
                     });

@@ -5,7 +5,7 @@ import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The known reasons why a service does not answer, with which {@link io.nonet.cluster.internal.Patience} does not wait for it. */
+/** The known reasons why a service does not answer, with which {@link io.nonet.cluster.internal.TimeoutRetry} does not wait for it. */
 final class Silence {
     private Silence() {}
 

@@ -324,7 +324,7 @@ public final class Snapshots {
     private void followInConsul() {
         AgentSystem consul = cluster.consulSystem();
         if (cluster.hasAcls(Agent.CONSUL)) {
-            procedure.retryAsHelp("create Nonet's tokens in Consul again", () -> {
+            procedure.retryAsRepair("create Nonet's tokens in Consul again", () -> {
                 new ConsulControl(cluster).createUnknownTokens();
                 consul.restoreTokens();
             });
@@ -349,7 +349,7 @@ public final class Snapshots {
         // They would take up to a minute to register again.
         for (NodeSpec node : consul.inRollingOrder(consul.agents())) {
             if (!known.contains(node.name()) && consul.canRestart(node)) {
-                consul.restartToHelp(node);
+                consul.restartAsRepair(node);
             }
         }
     }

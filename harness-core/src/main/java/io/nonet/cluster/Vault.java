@@ -7,7 +7,7 @@ import io.nonet.client.Json;
 import io.nonet.client.MutualTls;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.client.vault.VaultClient.State;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.WorkloadIdentities;
@@ -67,7 +67,7 @@ public final class Vault {
     /** Empty if it does not answer. */
     public Optional<State> state() {
         try {
-            return Optional.of(Patience.call(
+            return Optional.of(TimeoutRetry.call(
                     machine().hostSpeed().stretch(TO_ANSWER),
                     this::state,
                     () -> Silence.isExplained(cluster, node, Service.VAULT)));
@@ -81,7 +81,7 @@ public final class Vault {
         try {
             return client.state();
         } catch (ClientException e) {
-            if (Patience.isTimeout(e)) {
+            if (TimeoutRetry.isTimeout(e)) {
                 throw e;
             }
             // The first call may take a connection to an earlier process.
@@ -169,7 +169,7 @@ public final class Vault {
             return;
         }
         Procedure procedure = new Procedure(cluster);
-        procedure.help("tell Vault the keys that Nomad signs with", () -> procedure
+        procedure.repair("tell Vault the keys that Nomad signs with", () -> procedure
                 .lastProblem(
                         machine().hostSpeed().stretch(TO_OPEN),
                         () -> {

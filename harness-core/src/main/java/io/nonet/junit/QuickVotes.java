@@ -11,7 +11,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -72,7 +72,7 @@ final class QuickVotes implements AutoCloseable {
                         cluster.operatorToken(system.agent()).orElse(""));
         ObjectNode settings = api.get(SETTINGS).send().as(ObjectNode.class);
         undo.putIfAbsent(system.agent(), api.put(SETTINGS).json(settings));
-        Help.give(
+        Repair.perform(
                 cluster.timeline(),
                 "let " + system.agent().title() + " give votes at once during the reset",
                 api.put(SETTINGS).json(settings.deepCopy().put("ServerStabilizationTime", "0s"))::send);

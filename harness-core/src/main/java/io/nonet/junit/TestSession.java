@@ -6,8 +6,8 @@ import io.nonet.cluster.internal.LateChecks;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.Help;
 import io.nonet.observe.internal.Notes;
+import io.nonet.observe.internal.Repair;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -102,7 +102,7 @@ final class TestSession implements AutoCloseable {
             turns.release();
         });
         new ClusterReset(cluster).recover();
-        if (Help.isDisabled(run.timeline())) {
+        if (Repair.isDisabled(run.timeline())) {
             cluster.disableRepair();
         }
     }

@@ -215,7 +215,7 @@ class HttpApiTest {
                 .headersDelay(150, TimeUnit.MILLISECONDS)
                 .build());
         HttpApi api = AGENT.api().withCallTimeout(Duration.ofMillis(100));
-        assertThat(api.get("/v1/x").patience(Duration.ofSeconds(5)).send().text())
+        assertThat(api.get("/v1/x").extraTimeout(Duration.ofSeconds(5)).send().text())
                 .isEqualTo("1");
     }
 

@@ -11,7 +11,7 @@ import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -179,13 +179,13 @@ class ReadinessTest {
         cluster.recordOn(new Timeline(Clock.systemUTC(), nanos::get));
         seen = Map.of("consul-0", ALL, "consul-1", ALL, "consul-2", ALL);
         lastSeenByFirst = status;
-        RecoveryHelp help = new RecoveryHelp(cluster, Duration.ofMinutes(1));
+        RecoveryRepair help = new RecoveryRepair(cluster, Duration.ofMinutes(1));
 
         nanos.set(Duration.ofSeconds(seconds).toNanos());
         help.rejoin(List.of(system));
 
         assertThat(joined.contains("consul-2>consul-0")).isEqualTo(helps);
-        assertThat(Help.wasGivenSince(cluster.timeline(), 0)).isEqualTo(helps);
+        assertThat(Repair.wasPerformedSince(cluster.timeline(), 0)).isEqualTo(helps);
     }
 
     @Test
@@ -201,7 +201,7 @@ class ReadinessTest {
     void withoutRepairNobodyJoinsAndTheRunSaysSoOnce() {
         seen = Map.of("consul-0", List.of("consul-0"), "consul-1", ALL, "consul-2", ALL);
         cluster.disableRepair();
-        RecoveryHelp help = new RecoveryHelp(cluster, Duration.ZERO);
+        RecoveryRepair help = new RecoveryRepair(cluster, Duration.ZERO);
 
         help.rejoin(List.of(system));
         help.rejoin(List.of(system));
@@ -210,7 +210,7 @@ class ReadinessTest {
         assertThat(joined).isEmpty();
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .extracting(Step::id)
-                .containsExactly(Optional.of(Help.LEFT_OUT_ID));
+                .containsExactly(Optional.of(Repair.LEFT_OUT_ID));
     }
 
     @Test

@@ -27,16 +27,16 @@ public record BridgeScenario(Cluster cluster, Story story) implements ClusterSto
     @Test
     @DisplayName("Consul keeps its leader when one follower links two halves")
     void consulsLeaderStays() {
-        splitIntoHalves(RaftStory.consul(cluster, story));
+        splitIntoHalves(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad keeps its leader when one follower links two halves")
     void nomadsLeaderStays() {
-        splitIntoHalves(RaftStory.nomad(cluster, story));
+        splitIntoHalves(RaftSteps.nomad(cluster, story));
     }
 
-    private void splitIntoHalves(RaftStory raft) {
+    private void splitIntoHalves(RaftSteps raft) {
         List<NodeSpec> servers = raft.serversLeaderFirst();
         NodeSpec bridge = servers.get(4);
         raft.checkLeaderStays(

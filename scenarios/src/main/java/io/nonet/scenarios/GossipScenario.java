@@ -48,28 +48,28 @@ public record GossipScenario(Cluster cluster, Story story) implements ClusterSto
     @Test
     @DisplayName("Consul keeps a leader whose node loses UDP")
     void consulsLeaderWithoutUdp() {
-        blockUdp(RaftStory.consul(cluster, story));
+        blockUdp(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad keeps a leader whose node loses UDP")
     void nomadsLeaderWithoutUdp() {
-        blockUdp(RaftStory.nomad(cluster, story));
+        blockUdp(RaftSteps.nomad(cluster, story));
     }
 
     @Test
     @DisplayName("Consul replaces a leader whose node loses TCP")
     void consulsLeaderWithoutTcp() {
-        blockTcp(RaftStory.consul(cluster, story));
+        blockTcp(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad replaces a leader whose node loses TCP")
     void nomadsLeaderWithoutTcp() {
-        blockTcp(RaftStory.nomad(cluster, story));
+        blockTcp(RaftSteps.nomad(cluster, story));
     }
 
-    private void blockUdp(RaftStory raft) {
+    private void blockUdp(RaftSteps raft) {
         List<NodeSpec> servers = raft.system().servers();
         NodeSpec leader = raft.leader();
         long term = raft.recordLeader(leader);
@@ -84,7 +84,7 @@ public record GossipScenario(Cluster cluster, Story story) implements ClusterSto
         });
     }
 
-    private void blockTcp(RaftStory raft) {
+    private void blockTcp(RaftSteps raft) {
         AgentSystem system = raft.system();
         raft.checkLeaderIsReplaced(
                 "block TCP on the leader's node",

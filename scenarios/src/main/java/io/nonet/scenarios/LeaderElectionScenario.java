@@ -40,35 +40,35 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
     @Tag("smoke")
     @Needs(consul = true)
     public void consulElectsAnotherLeaderAndLosesNothing() {
-        loseLeader(RaftStory.consul(cluster, story), Action.KILL);
+        loseLeader(RaftSteps.consul(cluster, story), Action.KILL);
     }
 
     @Test
     @DisplayName("Nomad replaces a killed leader and loses no acknowledged write")
     public void nomadElectsAnotherLeaderAndLosesNothing() {
-        loseLeader(RaftStory.nomad(cluster, story), Action.KILL);
+        loseLeader(RaftSteps.nomad(cluster, story), Action.KILL);
     }
 
     @Test
     @DisplayName("Consul replaces a frozen leader and loses no acknowledged write")
     @Needs(consul = true, servers = 3)
     void consulsFrozenLeaderIsReplacedAndLosesNothing() {
-        loseLeader(RaftStory.consul(cluster, story), Action.PAUSE);
+        loseLeader(RaftSteps.consul(cluster, story), Action.PAUSE);
     }
 
     @Test
     @DisplayName("Nomad replaces a frozen leader and loses no acknowledged write")
     @Needs(servers = 3)
     void nomadsFrozenLeaderIsReplacedAndLosesNothing() {
-        loseLeader(RaftStory.nomad(cluster, story), Action.PAUSE);
+        loseLeader(RaftSteps.nomad(cluster, story), Action.PAUSE);
     }
 
-    private void loseOnlyServer(RaftStory raft) {
+    private void loseOnlyServer(RaftSteps raft) {
         NodeSpec server = raft.leader();
         long term = raft.recordLeader(server);
         WriteTraffic before = raft.writeForAWhile("before the fault");
         // Made now, as that needs an answer from the agent.
-        Map<String, Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
+        Map<String, Writer> writers = raft.writers(List.of(server), RaftSteps.CALL_TIMEOUT);
         try (var injection = raft.cause(
                 "kill the only server's agent",
                 operator -> operator.kill(server.name(), raft.system().agent().label()))) {
@@ -85,7 +85,7 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
         awaitReady();
     }
 
-    private void loseLeader(RaftStory raft, Action action) {
+    private void loseLeader(RaftSteps raft, Action action) {
         if (raft.system().servers().size() == 1) {
             loseOnlyServer(raft);
             return;
@@ -95,11 +95,11 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
         List<NodeSpec> others = without(leader, raft.system().servers());
         String[] agent = {leader.name(), raft.system().agent().label()};
         // Made now, as that needs an answer from the agent. The timeout is long enough for the agent to resume.
-        Map<String, Writer> toLeader = raft.writers(List.of(leader), RaftStory.LONG_CALL_TIMEOUT);
+        Map<String, Writer> toLeader = raft.writers(List.of(leader), RaftSteps.LONG_CALL_TIMEOUT);
 
         // An agent in client mode keeps its connection to a frozen server until the keep-alive fails, after 30 s.
         try (var traffic = action == Action.PAUSE
-                ? raft.writeThrough(others, RaftStory.CALL_TIMEOUT)
+                ? raft.writeThrough(others, RaftSteps.CALL_TIMEOUT)
                 : raft.writeThroughOthers(leader)) {
             raft.awaitWrites("before the fault", traffic, 0);
 

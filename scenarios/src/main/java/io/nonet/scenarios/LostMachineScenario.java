@@ -19,7 +19,7 @@ import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -89,7 +89,7 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
 
     private RunningJob runOnEachMachine() {
         RunningJob job = run(shipped("spread"));
-        premise("a task runs on each machine", await("running tasks", WorkloadStory.GET_HEALTHY), () -> assertThat(
+        premise("a task runs on each machine", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                         nodes(job))
                 .containsExactlyInAnyOrderElementsOf(names(clients())));
         return job;
@@ -98,20 +98,20 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     /** Cuts a machine's power, checks that both systems go on, and starts it again. */
     private void lose(NodeSpec lost, Consumer<Injection> meanwhile) {
         List<NodeSpec> others = without(lost, clients());
-        List<RaftStory> systems = List.of(RaftStory.consul(cluster, story), RaftStory.nomad(cluster, story));
+        List<RaftSteps> systems = List.of(RaftSteps.consul(cluster, story), RaftSteps.nomad(cluster, story));
         systems.forEach(raft -> raft.recordLeader(raft.leader()));
         cluster.askServersOtherThan(lost);
-        Map<RaftStory, WriteTraffic> written = new LinkedHashMap<>();
+        Map<RaftSteps, WriteTraffic> written = new LinkedHashMap<>();
         try (var injection = inject("cut the power of " + lost.name(), new MachineFault(lost.name()))) {
             premise("the machine is down", injection::awaitEffect);
-            for (RaftStory raft : systems) {
+            for (RaftSteps raft : systems) {
                 written.put(raft, checkGoesOn(raft, others));
             }
             check(
                     "Consul reports the machine as failed",
                     await(
                             "a failed member",
-                            WorkloadStory.GET_HEALTHY.plus(
+                            WorkloadSteps.GET_HEALTHY.plus(
                                     cluster.consulSystem().timers().slack())),
                     () -> assertThat(cluster.consulSystem().members(others.get(0)))
                             .noneMatch(member -> member.name().equals(lost.name()) && member.isAlive()));
@@ -125,15 +125,15 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     }
 
     /** Returns the stopped writes that show it. */
-    private WriteTraffic checkGoesOn(RaftStory raft, List<NodeSpec> others) {
+    private WriteTraffic checkGoesOn(RaftSteps raft, List<NodeSpec> others) {
         AgentSystem system = raft.system();
         String name = system.agent().title();
         raft.recordLeader(step("wait until one of the other machines leads " + name, () -> await(
                         "a leader of " + name, raft.electionTime().twice())
-                .pollInterval(RaftStory.PRECISION)
+                .pollInterval(RaftSteps.PRECISION)
                 .until(() -> system.leader(others), others::contains)));
         long led = now();
-        WriteTraffic traffic = raft.writeThrough(others, RaftStory.CALL_TIMEOUT);
+        WriteTraffic traffic = raft.writeThrough(others, RaftSteps.CALL_TIMEOUT);
         try (traffic) {
             raft.awaitWrites("by the two servers of " + name, traffic, led);
         }
@@ -143,7 +143,7 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     private void checkCount(RunningJob job) {
         check(
                 "each task has one process after the machine's return",
-                Safety.within(await("running tasks", WorkloadStory.GET_HEALTHY), () -> {
+                Safety.within(await("running tasks", WorkloadSteps.GET_HEALTHY), () -> {
                     assertThat(nodes(job)).hasSize(COUNT);
                     assertThat(cluster.machines().stream()
                                     .flatMap(machine -> MachineProcess.matching(machine, "sleep 86421").stream()))

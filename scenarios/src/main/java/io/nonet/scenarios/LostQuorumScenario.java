@@ -11,7 +11,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
@@ -47,16 +47,16 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
     @Test
     @DisplayName("two of three Consul servers have no quorum while one has no vote")
     void twoOfThreeConsulServersAreNoQuorumWhileOneOfThemHasNoVote() {
-        loseQuorum(RaftStory.consul(cluster, story));
+        loseQuorum(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("two of three Nomad servers have no quorum while one has no vote")
     void twoOfThreeNomadServersAreNoQuorumWhileOneOfThemHasNoVote() {
-        loseQuorum(RaftStory.nomad(cluster, story));
+        loseQuorum(RaftSteps.nomad(cluster, story));
     }
 
-    private void loseQuorum(RaftStory raft) {
+    private void loseQuorum(RaftSteps raft) {
         AgentSystem system = raft.system();
         NodeSpec leader = raft.leader();
         raft.recordLeader(leader);
@@ -84,7 +84,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
     }
 
     /** Returns the leader at the end. It may be a new one, as the removed server's return may cause an election. */
-    private NodeSpec removeAndBringBack(RaftStory raft, NodeSpec leader, NodeSpec removed) {
+    private NodeSpec removeAndBringBack(RaftSteps raft, NodeSpec leader, NodeSpec removed) {
         AgentSystem system = raft.system();
         Bound failureSeen = GossipSettings.failureSeen(system);
         try (var cut = inject("cut a follower off from all other nodes", NetworkFault.drop(isolate(removed)))) {
@@ -98,7 +98,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
             step("wait until all links work again", cut::awaitHealed);
         }
         // It only sets the scene for the second fault. Gossip would do this within 30 s.
-        Help.give(
+        Repair.perform(
                 cluster.timeline(),
                 "make " + removed.name() + " join the leader again",
                 () -> system.join(removed, leader));

@@ -38,34 +38,34 @@ public record OneWayPartitionScenario(Cluster cluster, Story story) implements C
     @Test
     @DisplayName("Consul replaces a leader that can only receive")
     void consulsMuteLeader() {
-        onlyReceives(RaftStory.consul(cluster, story));
+        onlyReceives(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad replaces a leader that can only receive")
     void nomadsMuteLeader() {
-        onlyReceives(RaftStory.nomad(cluster, story));
+        onlyReceives(RaftSteps.nomad(cluster, story));
     }
 
     @Test
     @DisplayName("Consul replaces a leader that can only send")
     void consulsDeafLeader() {
-        onlySends(RaftStory.consul(cluster, story));
+        onlySends(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad replaces a leader that can only send")
     void nomadsDeafLeader() {
-        onlySends(RaftStory.nomad(cluster, story));
+        onlySends(RaftSteps.nomad(cluster, story));
     }
 
-    private void onlyReceives(RaftStory raft) {
+    private void onlyReceives(RaftSteps raft) {
         raft.checkLeaderIsReplaced(
                 "drop everything that the leader sends",
                 leader -> NetworkFault.drop(Partition.oneWay(List.of(leader.name()), othersThan(leader))));
     }
 
-    private void onlySends(RaftStory raft) {
+    private void onlySends(RaftSteps raft) {
         raft.checkLeaderIsReplaced(
                 "drop everything that is sent to the leader",
                 leader -> NetworkFault.drop(Partition.oneWay(othersThan(leader), List.of(leader.name()))),

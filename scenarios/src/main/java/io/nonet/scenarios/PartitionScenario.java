@@ -36,48 +36,48 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
     @DisplayName("Consul replaces a leader whose packets are dropped")
     @Needs(consul = true)
     public void consulsLeaderInABlackHole() {
-        isolateLeader(RaftStory.consul(cluster, story), new Effect.Drop());
+        isolateLeader(RaftSteps.consul(cluster, story), new Effect.Drop());
     }
 
     @Test
     @DisplayName("Consul replaces a leader whose connections are refused")
     @Needs(consul = true)
     void consulsLeaderRefused() {
-        isolateLeader(RaftStory.consul(cluster, story), new Effect.Refuse());
+        isolateLeader(RaftSteps.consul(cluster, story), new Effect.Refuse());
     }
 
     @Test
     @DisplayName("Nomad replaces a leader whose packets are dropped")
     public void nomadsLeaderInABlackHole() {
-        isolateLeader(RaftStory.nomad(cluster, story), new Effect.Drop());
+        isolateLeader(RaftSteps.nomad(cluster, story), new Effect.Drop());
     }
 
     @Test
     @DisplayName("Nomad replaces a leader whose connections are refused")
     void nomadsLeaderRefused() {
-        isolateLeader(RaftStory.nomad(cluster, story), new Effect.Refuse());
+        isolateLeader(RaftSteps.nomad(cluster, story), new Effect.Refuse());
     }
 
     @Test
     @DisplayName("Consul keeps working without an isolated follower")
     @Needs(consul = true, servers = 3)
     void consulsFollowerInABlackHole() {
-        isolateFollower(RaftStory.consul(cluster, story));
+        isolateFollower(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad keeps working without an isolated follower")
     @Needs(servers = 3)
     void nomadsFollowerInABlackHole() {
-        isolateFollower(RaftStory.nomad(cluster, story));
+        isolateFollower(RaftSteps.nomad(cluster, story));
     }
 
-    private void isolateOnlyServer(RaftStory raft, Effect effect) {
+    private void isolateOnlyServer(RaftSteps raft, Effect effect) {
         NodeSpec server = raft.leader();
         long term = raft.recordLeader(server);
         WriteTraffic before = raft.writeForAWhile("before the fault");
         // Made now, as that needs an answer from the agent.
-        Map<String, WriteTraffic.Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
+        Map<String, WriteTraffic.Writer> writers = raft.writers(List.of(server), RaftSteps.CALL_TIMEOUT);
         try (var cut = raft.cause(
                 "cut the only server off from its clients",
                 operator -> operator.network().with(effect).partition(Link.HOST, server.name()))) {
@@ -90,7 +90,7 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
         awaitReady();
     }
 
-    private void isolateLeader(RaftStory raft, Effect effect) {
+    private void isolateLeader(RaftSteps raft, Effect effect) {
         if (raft.system().servers().size() == 1) {
             isolateOnlyServer(raft, effect);
             return;
@@ -100,7 +100,7 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
                 leader -> NetworkFault.of(isolate(leader), Scope.ALL, effect));
     }
 
-    private void isolateFollower(RaftStory raft) {
+    private void isolateFollower(RaftSteps raft) {
         NodeSpec leader = raft.leader();
         long term = raft.recordLeader(leader);
         List<NodeSpec> servers = raft.system().servers();

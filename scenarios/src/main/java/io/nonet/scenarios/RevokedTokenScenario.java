@@ -19,7 +19,7 @@ import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
@@ -60,7 +60,7 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
         cluster.timeline().keepSecret(List.of(token.secretId()));
         NomadClient deployer = cluster.nomad().withToken(token.secretId());
         step("run a job with it", () -> deployer.jobs().run(spec));
-        premise("the job runs", await("running tasks", WorkloadStory.GET_HEALTHY), () -> assertThat(running(spec))
+        premise("the job runs", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(running(spec))
                 .hasSize(COUNT));
         List<String> before = running(spec);
 
@@ -86,7 +86,7 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
                 () -> requireForbidden(() -> cluster.consul().withToken("").kv().put("a", "b")));
         JobSpec old = sound("old");
         RunningJob running = run(old);
-        premise("the first service is healthy", await("healthy instances", WorkloadStory.GET_HEALTHY), () -> assertThat(
+        premise("the first service is healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                         running.healthy())
                 .hasSize(2));
         List<String> before = running(old);
@@ -96,7 +96,7 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
             long revoked = now();
             JobSpec fresh = sound("new");
             run(fresh);
-            check("the tasks of a new job start", await("running tasks", WorkloadStory.GET_HEALTHY), () -> assertThat(
+            check("the tasks of a new job start", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                             running(fresh))
                     .hasSize(2));
             check(
@@ -114,14 +114,14 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
                 assertThat(cluster.consul().health().passing(old.id())).hasSize(2);
                 assertThat(traffic.answersSince(revoked))
                         .as("answers")
-                        .isGreaterThanOrEqualTo(WorkloadStory.ENOUGH_ANSWERS);
+                        .isGreaterThanOrEqualTo(WorkloadSteps.ENOUGH_ANSWERS);
                 assertThat(traffic.failures()).isEmpty();
             });
 
             step("create the tokens again", cluster.consulSystem()::restoreTokens);
             check(
                     "the new service appears in Consul",
-                    await("registered instances", WorkloadStory.GET_HEALTHY),
+                    await("registered instances", WorkloadSteps.GET_HEALTHY),
                     () -> assertThat(cluster.consul().health().passing(fresh.id()))
                             .hasSize(2));
         }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  *
  * <ul>
  *   <li><b>Both ways:</b> neighbours reach each other. The leader and its two neighbours are a majority and keep working. The other
- *       two servers each reach one of these neighbours, which refuses its vote; {@link RaftStory#checkLeaderStays} says why.
+ *       two servers each reach one of these neighbours, which refuses its vote; {@link RaftSteps#checkLeaderStays} says why.
  *   <li><b>One way:</b> each server receives from the next two, as in Jepsen's majorities ring ({@link Partition#ring}). Of any two
  *       servers only one receives from the other, so no request gets an answer, and neither votes ({@code runCandidate} of HashiCorp's
  *       Raft v1.3.11) nor stored entries are counted. The leader steps down without answers ({@code checkLeaderLease}), and there is no
@@ -37,28 +37,28 @@ public record RingScenario(Cluster cluster, Story story) implements ClusterStory
     @Test
     @DisplayName("Consul keeps its leader when servers reach only their neighbours")
     void consulsLeaderStaysAmongNeighbours() {
-        neighbours(RaftStory.consul(cluster, story));
+        neighbours(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad keeps its leader when servers reach only their neighbours")
     void nomadsLeaderStaysAmongNeighbours() {
-        neighbours(RaftStory.nomad(cluster, story));
+        neighbours(RaftSteps.nomad(cluster, story));
     }
 
     @Test
     @DisplayName("Consul has no leader when the links in a ring work one way")
     void nobodyLeadsConsulInARingOfOneWay() {
-        oneWay(RaftStory.consul(cluster, story));
+        oneWay(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad has no leader when the links in a ring work one way")
     void nobodyLeadsNomadInARingOfOneWay() {
-        oneWay(RaftStory.nomad(cluster, story));
+        oneWay(RaftSteps.nomad(cluster, story));
     }
 
-    private void neighbours(RaftStory raft) {
+    private void neighbours(RaftSteps raft) {
         List<NodeSpec> ring = raft.serversLeaderFirst();
         Set<Way> ways = new HashSet<>();
         for (int i = 0; i < ring.size(); i++) {
@@ -69,11 +69,11 @@ public record RingScenario(Cluster cluster, Story story) implements ClusterStory
         }
         raft.checkLeaderStays(
                 "let each server reach only its two neighbours in a ring",
-                new Partition("neighbours in a ring of " + RaftStory.listed(ring), ways),
+                new Partition("neighbours in a ring of " + RaftSteps.listed(ring), ways),
                 List.of(ring.get(0), ring.get(1), ring.get(4)));
     }
 
-    private void oneWay(RaftStory raft) {
+    private void oneWay(RaftSteps raft) {
         List<NodeSpec> servers = raft.system().servers();
         NodeSpec leader = raft.leader();
         long term = raft.recordLeader(leader);

@@ -13,7 +13,7 @@ import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class RollingRestart implements ClusterStory {
     /** The longest time between two acknowledged writes on a busy machine, as long as there is a leader. */
     private static final Duration USUAL_GAP = Duration.ofSeconds(1);
 
-    private final RaftStory raft;
+    private final RaftSteps raft;
     private final AgentSystem system;
     private final WriteTraffic traffic;
     private final long firstTerm;
@@ -45,7 +45,7 @@ final class RollingRestart implements ClusterStory {
     /** The leader's Raft and the time before one restart. */
     record Before(RaftStatistics leader, long nanos) {}
 
-    private RollingRestart(RaftStory raft, WriteTraffic traffic, long firstTerm) {
+    private RollingRestart(RaftSteps raft, WriteTraffic traffic, long firstTerm) {
         this.raft = raft;
         this.system = raft.system();
         this.traffic = traffic;
@@ -55,8 +55,8 @@ final class RollingRestart implements ClusterStory {
     }
 
     /** @param restartAll restarts or upgrades each agent between {@link #before} and {@link #checkRestarted} */
-    static void underLoad(RaftStory raft, Consumer<RollingRestart> restartAll) {
-        try (var workload = WorkloadStory.begin(raft.cluster(), raft.story())) {
+    static void underLoad(RaftSteps raft, Consumer<RollingRestart> restartAll) {
+        try (var workload = WorkloadSteps.begin(raft.cluster(), raft.story())) {
             RunningJob web = workload.run("web", TASKS);
             Set<String> allocations = web.runningIds();
             Map<String, List<MachineProcess>> servers = webServers(raft);
@@ -75,14 +75,14 @@ final class RollingRestart implements ClusterStory {
         }
     }
 
-    private static Map<String, List<MachineProcess>> webServers(RaftStory raft) {
+    private static Map<String, List<MachineProcess>> webServers(RaftSteps raft) {
         return raft.clients().stream()
                 .collect(toMap(
                         NodeSpec::name,
                         client -> MachineProcess.matching(raft.cluster().machine(client), "nginx: master")));
     }
 
-    private static void whileClientsWrite(RaftStory raft, Consumer<RollingRestart> restartAll) {
+    private static void whileClientsWrite(RaftSteps raft, Consumer<RollingRestart> restartAll) {
         NodeSpec first = raft.leader();
         long term = raft.recordLeader(first);
         try (var traffic = raft.writeThroughOthers(first)) {
@@ -122,7 +122,7 @@ final class RollingRestart implements ClusterStory {
      * lease, 500 ms, and a machine that is starting an agent may be that slow, especially while a follower is down.
      */
     void checkRestarted(NodeSpec node, Before before) {
-        step("wait until it answers", () -> await(node.name() + " answers", RaftStory.RESTARTS_WITHIN)
+        step("wait until it answers", () -> await(node.name() + " answers", RaftSteps.RESTARTS_WITHIN)
                 .until(() -> system.answers(node)));
         premise("the agent runs as a new process", () -> assertThat(process(node))
                 .isNotEqualTo(processes.get(node)));
@@ -141,7 +141,7 @@ final class RollingRestart implements ClusterStory {
         measure(
                 "time-without-acknowledged-writes",
                 traffic.gapsAfter(before.nanos(), USUAL_GAP),
-                ElectionBound.writeOutage(election, RaftStory.CALL_TIMEOUT));
+                ElectionBound.writeOutage(election, RaftSteps.CALL_TIMEOUT));
         left.remove(node);
         if (system.servers().contains(node) && Collections.disjoint(left, system.servers())) {
             measure("elections", (double) (term - firstTerm), "elections");

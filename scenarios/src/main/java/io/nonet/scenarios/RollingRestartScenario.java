@@ -19,7 +19,7 @@ public record RollingRestartScenario(Cluster cluster, Story story) implements Cl
     @Test
     @DisplayName("restarting Nomad agent by agent stops no task")
     void nomadIsRestartedAgentByAgent() {
-        RaftStory raft = RaftStory.nomad(cluster, story);
+        RaftSteps raft = RaftSteps.nomad(cluster, story);
         RollingRestart.underLoad(raft, rolling -> {
             raft.leaderLast((server, leader) -> restart(rolling, server, leader));
             rolling.left().forEach(client -> restart(rolling, client, raft.leader()));

@@ -40,17 +40,17 @@ public record RollingUpgradeScenario(Cluster cluster, Story story) implements Cl
     @DisplayName("upgrading Consul agent by agent loses no write")
     @Tag("consul")
     void consulIsUpgradedAgentByAgent() {
-        upgradeAll(RaftStory.consul(cluster, story));
+        upgradeAll(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("upgrading Nomad agent by agent loses no write")
     @Tag("nomad")
     void nomadIsUpgradedAgentByAgent() {
-        upgradeAll(RaftStory.nomad(cluster, story));
+        upgradeAll(RaftSteps.nomad(cluster, story));
     }
 
-    private void upgradeAll(RaftStory raft) {
+    private void upgradeAll(RaftSteps raft) {
         AgentSystem system = raft.system();
         Agent agent = system.agent();
         String older = cluster.topology().versionsOf(agent);
@@ -73,12 +73,12 @@ public record RollingUpgradeScenario(Cluster cluster, Story story) implements Cl
 
     /** An upgrade reports a step before each agent, and a result once the cluster is ready with it. */
     private static final class CheckEachAgent implements Operator.Listener, Caller {
-        private final RaftStory raft;
+        private final RaftSteps raft;
         private final RollingRestart rolling;
         private final String version;
         private Optional<RollingRestart.Before> before = Optional.empty();
 
-        CheckEachAgent(RaftStory raft, RollingRestart rolling, String version) {
+        CheckEachAgent(RaftSteps raft, RollingRestart rolling, String version) {
             this.raft = raft;
             this.rolling = rolling;
             this.version = version;

@@ -46,16 +46,16 @@ public record SlowFollowerScenario(Cluster cluster, Story story) implements Clus
     @Test
     @DisplayName("Consul keeps its leader while a follower is slow")
     void consulsLeaderLeadsOn() {
-        delayFollower(RaftStory.consul(cluster, story));
+        delayFollower(RaftSteps.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad keeps its leader while a follower is slow")
     void nomadsLeaderLeadsOn() {
-        delayFollower(RaftStory.nomad(cluster, story));
+        delayFollower(RaftSteps.nomad(cluster, story));
     }
 
-    private void delayFollower(RaftStory raft) {
+    private void delayFollower(RaftSteps raft) {
         NodeSpec leader = raft.leader();
         long term = raft.recordLeader(leader);
         List<NodeSpec> servers = raft.system().servers();

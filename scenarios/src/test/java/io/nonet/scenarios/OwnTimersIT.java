@@ -55,7 +55,7 @@ class OwnTimersIT {
             .build();
 
     @Test
-    void aStoppedServerLeavesAndReturnsWithoutHelp(Cluster cluster) {
+    void aStoppedServerLeavesAndReturnsWithoutRepair(Cluster cluster) {
         AgentSystem consul = cluster.consulSystem();
         NodeSpec stopped = consul.leader();
         try (var stop = Chaos.on(cluster).inject(new ProcessFault(stopped, Service.CONSUL, Action.STOP))) {
@@ -70,7 +70,7 @@ class OwnTimersIT {
     }
 
     @Test
-    void aClientThatHasDrainedItselfNeedsHelp(Cluster cluster) {
+    void aClientThatHasDrainedItselfNeedsRepair(Cluster cluster) {
         AgentSystem nomad = cluster.nomadSystem();
         assertThat(nomad.timers().raftMultiplier()).isEqualTo(2);
         assertThat(nomad.timers().heartbeatGrace()).hasSeconds(45);

@@ -8,7 +8,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Gateways;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import java.net.URLEncoder;
@@ -124,6 +124,6 @@ public record ServiceCatalog(Cluster cluster) {
 
     private <T> T first(AgentSystem system, BiFunction<NodeSpec, Duration, T> call) {
         Duration limit = cluster.machines().get(0).hostSpeed().stretch(TO_ANSWER);
-        return Patience.firstOf(system.servers(), limit, call, server -> !system.answers(server));
+        return TimeoutRetry.firstOf(system.servers(), limit, call, server -> !system.answers(server));
     }
 }

@@ -38,7 +38,7 @@ public record TaskTraffic(Cluster cluster) {
      * How long a client may fail to follow the tasks: twice the 5 s in which its supervisor finds a new service. A round takes about half
      * a second.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration ORDER_TIMEOUT = Duration.ofSeconds(10);
 
     /** Prints why an order is not in place. The scripts of earlier releases have neither {@code Orders.pm} nor the command. */
     static final String CHECK = """
@@ -98,7 +98,7 @@ public record TaskTraffic(Cluster cluster) {
                 .put("action", action)
                 .put("self", machine.address())
                 .put("subnet", subnet())
-                .put("patience", machine.hostSpeed().stretch(PATIENCE).toSeconds());
+                .put("patience", machine.hostSpeed().stretch(ORDER_TIMEOUT).toSeconds());
         order.putArray("calls");
         cluster.machines().stream().map(Machine::address).forEach(order.putArray("nodes")::add);
         cluster.machines().stream()

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Patience;
 import io.nonet.cluster.internal.ShellWord;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.Port;
 import io.nonet.topology.internal.Links;
 import java.time.Duration;
@@ -47,7 +47,7 @@ record Toxiproxy(Machine machine) {
      * @throws LinkException if Toxiproxy does not answer
      */
     Map<String, Proxy> proxies() {
-        return Patience.call(limit(), limit -> after(List.of(), List.of(), limit), () -> !machine.isUp());
+        return TimeoutRetry.call(limit(), limit -> after(List.of(), List.of(), limit), () -> !machine.isUp());
     }
 
     /**

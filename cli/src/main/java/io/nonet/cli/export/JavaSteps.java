@@ -10,7 +10,7 @@ import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.CommandCalled.Argument;
 import io.nonet.observe.Observation.CommandCalled.Invocation;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -198,7 +198,7 @@ final class JavaSteps {
             return "operator.awaitNoLeader(" + java.constant(none.agent()) + ");";
         } else if (wait instanceof StateWaits.Down down) {
             return "operator.awaitDown(" + java.constant(down.agent()) + ", "
-                    + text(Piece.of(down.node(), last.meanings())) + ");";
+                    + text(Piece.of(down.node(), last.bindings())) + ");";
         } else if (wait instanceof StateWaits.Running running) {
             return allocations(running.job(), ClusterState.RUNNING, running.count()) + ";";
         }
@@ -319,7 +319,7 @@ final class JavaSteps {
             add("cluster.disableRepair();");
         } else if (!repairs
                 && step.recorded().observations().values(Observation.Step.class).stream()
-                        .anyMatch(seen -> seen.id().equals(Optional.of(Help.STEP_ID)))) {
+                        .anyMatch(seen -> seen.id().equals(Optional.of(Repair.STEP_ID)))) {
             omissions.add("Not replayed, since a test cannot turn repair on again: Nonet's help in step "
                     + step.number() + ".");
         }
@@ -412,7 +412,7 @@ final class JavaSteps {
 
     private String argument(Argument argument, Step step) {
         if (argument.type().equals(String.class.getName())) {
-            return text(Piece.of(argument.text(), step.meanings()));
+            return text(Piece.of(argument.text(), step.bindings()));
         }
         return argument.type().equals(Path.class.getName()) ? path(argument.text()) : java.value(argument);
     }

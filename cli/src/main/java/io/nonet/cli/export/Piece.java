@@ -34,11 +34,11 @@ sealed interface Piece {
     }
 
     /** With what the names and IDs of the record stand for. */
-    static List<Piece> of(String word, Map<String, Lookup> meanings) {
+    static List<Piece> of(String word, Map<String, Lookup> bindings) {
         List<Piece> pieces = new ArrayList<>();
         int done = 0;
         for (MatchResult name : NAME.matcher(word).results().toList()) {
-            Lookup meaning = meanings.get(name.group());
+            Lookup meaning = bindings.get(name.group());
             // Within a sentence or a script, a node's name without a digit may be an ordinary word.
             boolean isPlain =
                     name.group().matches("[a-z]+") && !(meaning instanceof Lookup.Prefix) && word.contains(" ");

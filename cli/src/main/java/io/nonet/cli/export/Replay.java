@@ -40,7 +40,7 @@ record Replay(
      * @param call with the paths of the replay
      * @param overlaps whether the next step begins before this one ends
      * @param lookups those that come before it, if anything uses them
-     * @param meanings what the names and IDs of the record stand for by then
+     * @param bindings what the names and IDs of the record stand for by then
      */
     record Step(
             int number,
@@ -48,7 +48,7 @@ record Replay(
             RecordedCommand recorded,
             boolean overlaps,
             List<Lookup.Variable> lookups,
-            Map<String, Lookup> meanings,
+            Map<String, Lookup> bindings,
             Optional<Failure> failure) {
         /** The ids of its faults, in the order of its targets. */
         List<String> injected() {

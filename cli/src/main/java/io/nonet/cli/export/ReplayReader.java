@@ -173,8 +173,8 @@ final class ReplayReader {
     }
 
     private List<Step> steps(List<TimedObservation<?>> history) {
-        Meanings meanings =
-                new Meanings(topology, steps.stream().map(Replayed::call).toList(), warnings::add, omissions::add);
+        NameBindings bindings =
+                new NameBindings(topology, steps.stream().map(Replayed::call).toList(), warnings::add, omissions::add);
         List<Step> numbered = new ArrayList<>();
         for (Replayed step : steps) {
             int number = numbered.size() + 1;
@@ -182,7 +182,7 @@ final class ReplayReader {
             boolean overlaps = number < steps.size()
                     && steps.get(number).recorded().started().isBefore(recorded.ended());
             List<Lookup.Variable> lookups =
-                    meanings.before(number, step.call(), recorded, new ClusterState(history, recorded.started()));
+                    bindings.before(number, step.call(), recorded, new ClusterState(history, recorded.started()));
             Optional<Failure> failure = Failure.of(recorded, topology);
             if (failure.isEmpty()
                     && !JobSteps.startsJobs(step.call())
@@ -190,10 +190,10 @@ final class ReplayReader {
                 warnings.add("The record lacks the error of step " + number
                         + ", as when it had a terminal. So another error can pass for it.");
             }
-            numbered.add(new Step(number, step.call(), recorded, overlaps, lookups, meanings.now(), failure));
+            numbered.add(new Step(number, step.call(), recorded, overlaps, lookups, bindings.now(), failure));
         }
         files.texts().forEach((path, file) -> Piece.names(List.of(file.text())).stream()
-                .filter(word -> meanings.now().containsKey(word))
+                .filter(word -> bindings.now().containsKey(word))
                 .forEach(word -> warnings.add("The file " + VisibleText.of(path) + " has " + word
                         + ", which stays as it is there, while the steps look it up.")));
         return numbered;

@@ -108,7 +108,7 @@ final class ReplayScript {
             line.add(
                     call.invokes("healIds") && faults.containsKey(word)
                             ? faults.get(word)
-                            : word(Piece.of(word, isLocal ? Map.of() : step.meanings())));
+                            : word(Piece.of(word, isLocal ? Map.of() : step.bindings())));
         }
         List<String> injected = step.injected();
         injected.forEach(id -> faults.put(id, "\"$(fault " + step.number() + " " + (injected.indexOf(id) + 1) + ")\""));
@@ -126,7 +126,7 @@ final class ReplayScript {
     private String definition(Lookup.Variable lookup, Step step) {
         // The step's own nodes can reach Nomad, or else it needs no ID.
         String asked = step.call().invokes("exec") && !(lookup instanceof Lookup.Allocation client && !client.isId())
-                ? word(Piece.of(step.call().texts().get(0), step.meanings()))
+                ? word(Piece.of(step.call().texts().get(0), step.bindings()))
                 : "leader:nomad";
         String call;
         if (lookup instanceof Lookup.Leader leader) {

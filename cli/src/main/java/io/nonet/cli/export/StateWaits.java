@@ -127,7 +127,7 @@ final class StateWaits {
                 .forEach(last -> brief.add(last.allocation()));
         return now.allocations().stream()
                 .filter(allocation -> allocation.clientStatus().equals(ClusterState.RUNNING)
-                        && Meanings.isStable(allocation)
+                        && NameBindings.isStable(allocation)
                         && !brief.contains(allocation.allocation())
                         && before.allocations(allocation.job(), ClusterState.RUNNING).stream()
                                 .noneMatch(old -> old.allocation().equals(allocation.allocation())))

@@ -59,7 +59,7 @@ final class NomadPast {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
 
     /** For a server's old events, and for the other servers once one has answered. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration SHORT_WAIT = Duration.ofSeconds(2);
 
     /** A server sends its old events at once, but does not mark the last. */
     private static final Duration QUIET = Duration.ofMillis(300);
@@ -96,7 +96,7 @@ final class NomadPast {
                 waiting--;
             }
             threads.shutdown();
-            threads.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            threads.awaitTermination(SHORT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException("Cannot read what Nomad remembers", e);
         } catch (InterruptedException e) {
@@ -144,7 +144,7 @@ final class NomadPast {
         EventStream stream = nomad.events().open(filter, events::add);
         long start = cluster.timeline().nanos();
         try (stream) {
-            for (Duration wait = PATIENCE; cluster.timeline().since(start).compareTo(CALL_LIMIT) < 0; wait = QUIET) {
+            for (Duration wait = SHORT_WAIT; cluster.timeline().since(start).compareTo(CALL_LIMIT) < 0; wait = QUIET) {
                 Event event = events.poll(wait.toMillis(), TimeUnit.MILLISECONDS);
                 if (event == null) {
                     return;

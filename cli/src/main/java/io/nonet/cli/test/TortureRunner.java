@@ -27,7 +27,7 @@ import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.operator.internal.Limits;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.UserShell;
@@ -213,7 +213,7 @@ final class TortureRunner implements AutoCloseable {
         handler.blockIfEnding();
         timeline.record(Step.finished(step, timeline.since(start)));
         result.leftovers().forEach(left -> terminal.print("NOT HEALED: " + left));
-        if (result.unready().isEmpty() && Help.wasGivenSince(timeline, start)) {
+        if (result.unready().isEmpty() && Repair.wasPerformedSince(timeline, start)) {
             terminal.print("all faults are healed; the cluster was ready again only with Nonet's help");
             return result;
         }

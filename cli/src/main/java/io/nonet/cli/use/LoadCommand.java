@@ -56,7 +56,7 @@ public final class LoadCommand extends ClusterCommand {
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
 
     /** Longer than an election, and than a call to a server that does not answer. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration FINISH_TIMEOUT = Duration.ofSeconds(20);
 
     @Parameters(
             arity = "0..1",
@@ -233,7 +233,7 @@ public final class LoadCommand extends ClusterCommand {
     private static void awaitAnswers(ExecutorService writers) {
         writers.shutdown();
         try {
-            writers.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            writers.awaitTermination(FINISH_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -246,7 +246,7 @@ public final class LoadCommand extends ClusterCommand {
             return true;
         }
         terminal.say("Deleting its keys.");
-        long deadline = cluster.nanos() + PATIENCE.toNanos();
+        long deadline = cluster.nanos() + FINISH_TIMEOUT.toNanos();
         while (true) {
             try {
                 store.remove();

@@ -11,7 +11,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.model.JobModel;
@@ -206,7 +206,7 @@ final class ServiceLookup {
                 .ifPresent(servers::add);
         servers.addAll(system.servers());
         try {
-            return Optional.of(Patience.firstOf(
+            return Optional.of(TimeoutRetry.firstOf(
                     List.copyOf(servers),
                     TIMEOUT,
                     (server, limit) -> {

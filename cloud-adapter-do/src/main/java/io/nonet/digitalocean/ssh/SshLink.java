@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.HostSpeed;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,7 +83,7 @@ public final class SshLink {
 
     /** Whether the machine was reached, and the session ended during its handshake. */
     private static boolean wasCutOff(IOException failure) {
-        return !Patience.isTimeout(failure)
+        return !TimeoutRetry.isTimeout(failure)
                 && Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                         .noneMatch(
                                 cause -> cause instanceof ConnectException || cause instanceof NoRouteToHostException);
@@ -100,7 +100,7 @@ public final class SshLink {
     }
 
     /**
-     * Runs a command. The time in which the machine cannot be reached does not count, up to {@link Patience#LIMIT}.
+     * Runs a command. The time in which the machine cannot be reached does not count, up to {@link TimeoutRetry#LIMIT}.
      *
      * @param input the command's standard input; the caller closes it
      * @throws SocketTimeoutException if the command did not end within the limit
@@ -109,7 +109,7 @@ public final class SshLink {
         long start = System.nanoTime();
         Duration stalled = latency.timeStalled();
         ExecResult result = through.run(shellLine(command), input, () -> {
-            Duration excused = Collections.min(List.of(latency.timeStalled().minus(stalled), Patience.LIMIT));
+            Duration excused = Collections.min(List.of(latency.timeStalled().minus(stalled), TimeoutRetry.LIMIT));
             return since(start).minus(excused).compareTo(speed().stretch(limit)) > 0;
         });
         speed.accumulateAndGet(HostSpeed.ofCommand(since(start)), HostSpeed::faster);

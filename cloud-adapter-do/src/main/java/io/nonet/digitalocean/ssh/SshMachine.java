@@ -6,7 +6,7 @@ import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
@@ -226,14 +226,14 @@ public record SshMachine(
             }
             // A lost session may look open for a while, and says nothing about the machine.
             link.drop();
-            return hadSession && !Patience.isTimeout(e) && isUp();
+            return hadSession && !TimeoutRetry.isTimeout(e) && isUp();
         }
     }
 
     @Override
     public Optional<String> silence() {
         return link.isSilent() && !power.isOff()
-                ? Optional.of("SSH to " + link + " was silent for over " + Patience.LIMIT.toSeconds()
+                ? Optional.of("SSH to " + link + " was silent for over " + TimeoutRetry.LIMIT.toSeconds()
                         + " s. Its firewall admits only the address from which it was launched")
                 : Optional.empty();
     }
@@ -241,10 +241,10 @@ public record SshMachine(
     /** A machine that has just used up all patience gets none, or each further call would take as long. */
     private <T> T patiently(Duration first, Function<Duration, T> call) {
         try {
-            return Patience.call(first, call, () -> link.isGivenUp() || power.isOff());
+            return TimeoutRetry.call(first, call, () -> link.isGivenUp() || power.isOff());
         } catch (MachineException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                link.setSilent(Patience.isTimeout(e) && !power.isOff());
+                link.setSilent(TimeoutRetry.isTimeout(e) && !power.isOff());
             }
             throw e;
         }
@@ -302,10 +302,10 @@ public record SshMachine(
                     .atMost(limit)
                     .until(() -> {
                         // During its first boot, a busy machine may need a long time to open a session.
-                        Duration patience =
+                        Duration timeout =
                                 CHECK_LIMIT.multipliedBy(Math.min(attempts.incrementAndGet(), LONGEST_CHECK));
                         try {
-                            return answers(patience);
+                            return answers(timeout);
                         } catch (MachineException e) {
                             last.set(String.valueOf(e.getMessage()));
                             link.drop();

@@ -53,7 +53,7 @@ public record BlockingQuery(long index, Duration longest) {
         return AnswerMetadata.neededBy(request)
                 .query("index", Long.toString(index))
                 .query("wait", GoDuration.format(longest))
-                .patience(longest.plus(longest.dividedBy(16)));
+                .extraTimeout(longest.plus(longest.dividedBy(16)));
     }
 
     /** Sends a request for a list as this query. */

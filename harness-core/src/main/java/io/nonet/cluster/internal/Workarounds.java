@@ -4,7 +4,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.observe.Timeline;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.util.List;
@@ -23,7 +23,7 @@ public record Workarounds(Topology topology, NomadClient nomad) {
         }
     }
 
-    /** Has Nomad evaluate the jobs that it skips when a client goes down, returns, or becomes eligible. That is {@link Help}. */
+    /** Has Nomad evaluate the jobs that it skips when a client goes down, returns, or becomes eligible. That is {@link Repair}. */
     public void evaluateSkippedJobs(Timeline timeline) {
         boolean skipsAny = VersionFacts.SKIPS_EVALUATIONS.holdsIn(topology);
         if (!skipsAny && !VersionFacts.SKIPS_SYSBATCH_EVALUATION.holdsIn(topology)) {
@@ -38,7 +38,7 @@ public record Workarounds(Topology topology, NomadClient nomad) {
             if (isSkipped
                     && !job.stop()
                     && !own.jobs().history(job.id()).allocations().isEmpty()) {
-                Help.give(timeline, "have Nomad evaluate job " + job.id(), () -> own.jobs()
+                Repair.perform(timeline, "have Nomad evaluate job " + job.id(), () -> own.jobs()
                         .evaluate(job.id()));
             }
         }

@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.Withheld;
 import java.util.List;
 
@@ -34,8 +34,8 @@ final class WithheldValues {
                     jobs.stream().anyMatch(job -> job.file().hcl().contains(value)) || (!isSecret && !about.isEmpty()));
         });
         boolean lacksRegion = base.nomadClients().stream()
-                .anyMatch(client ->
-                        Hole.isIn(base.like().orElseThrow().withheld(client).getOrDefault("region", "")));
+                .anyMatch(client -> MissingValue.isIn(
+                        base.like().orElseThrow().withheld(client).getOrDefault("region", "")));
         return lacksRegion && base.region().equals("global") ? ClusterFit.withRegion(topology, jobs) : topology;
     }
 }

@@ -120,7 +120,7 @@ record JobTasks(RunningJob job) {
         if (job.model().groups().size() > 1) {
             throw new IllegalStateException("Job " + job.id() + " has several groups; pass one of running()");
         }
-        return new JobWaits(job).anyAllocation(orCompleted, WorkloadStory.GET_HEALTHY);
+        return new JobWaits(job).anyAllocation(orCompleted, WorkloadSteps.GET_HEALTHY);
     }
 
     ExecResult exec(Allocation allocation, String task, Duration limit, List<String> command) {

@@ -196,7 +196,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     public NodeSpec anyClient() {
         return cluster.topology()
                 .node(new JobWaits(this)
-                        .anyAllocation(false, WorkloadStory.GET_HEALTHY)
+                        .anyAllocation(false, WorkloadSteps.GET_HEALTHY)
                         .nodeName());
     }
 

@@ -30,7 +30,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.change.PlannedChange;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -103,7 +103,7 @@ public final class Pipeline implements AutoCloseable {
                 }
                 boolean endsByItself = !job.request().onlyStarts()
                         && job.request().selection().named().stream()
-                                .noneMatch(one -> Disturber.of(one).suitsBatchJobs())
+                                .noneMatch(one -> DisturbanceAction.of(one).suitsBatchJobs())
                         && parsed.jobs().stream().allMatch(one -> one.model().isBatch());
                 fitted.put(
                         job.entry().name(),

@@ -8,8 +8,8 @@ import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.Help;
 import io.nonet.observe.internal.ProblemWords;
+import io.nonet.observe.internal.Repair;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
@@ -355,18 +355,18 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .limit(run.ending().byHand() ? Long.MAX_VALUE : MAX_WARNINGS)
                 .forEach(story::add);
         run.differences().stream().map(Words::describe).forEach(story::add);
-        List<String> help = run.stepTimes().stream()
+        List<String> repairs = run.stepTimes().stream()
                 .filter(Narrative::isHelp)
                 .map(RunReport.StepTime::name)
                 .distinct()
                 .toList();
-        if (!help.isEmpty()) {
-            story.add(sentence(help.get(0) + (help.size() > 1 ? "; and " + (help.size() - 1) + " more" : "")));
+        if (!repairs.isEmpty()) {
+            story.add(sentence(repairs.get(0) + (repairs.size() > 1 ? "; and " + (repairs.size() - 1) + " more" : "")));
         }
     }
 
     private static boolean isHelp(RunReport.StepTime time) {
-        return time.id().filter(Help.STEP_ID::equals).isPresent();
+        return time.id().filter(Repair.STEP_ID::equals).isPresent();
     }
 
     private static String reason(RunReport run, String outcome) {

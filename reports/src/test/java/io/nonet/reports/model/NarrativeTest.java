@@ -13,7 +13,7 @@ import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.reports.TestingRun;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -241,10 +241,10 @@ class NarrativeTest {
     }
 
     @Test
-    void tellsNonetsHelpApartFromTheSteps() {
+    void tellsNonetsRepairsApartFromTheSteps() {
         Duration took = Duration.ofSeconds(1);
         TestingRun run = new TestingRun()
-                .at(1, Step.finished("make a join", took).withId(Help.STEP_ID))
+                .at(1, Step.finished("make a join", took).withId(Repair.STEP_ID))
                 .at(2, Step.finished("write", took));
 
         assertThat(tell(run).story()).containsExactly("1 step: write.", "Make a join.");

@@ -20,7 +20,7 @@ import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nomad's part of the track record. */
 @NonetTest(fresh = true)
-public record NomadBugs(Cluster cluster, Story story) implements BugStory {
+public record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     /** A bug that adds something does so within two seconds; the periodic job is due every five. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(7);
 
@@ -288,13 +288,13 @@ public record NomadBugs(Cluster cluster, Story story) implements BugStory {
 
     private RunningJob start(JobFile file, int count) {
         RunningJob job = run(file.parse(cluster));
-        premise("it runs", await("running tasks", WorkloadStory.GET_HEALTHY), () -> assertThat(job.running())
+        premise("it runs", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(job.running())
                 .hasSize(count));
         return job;
     }
 
     private void awaitDeployment(RunningJob job, long version) {
-        premise("its deployment has succeeded", await("a deployment", WorkloadStory.GET_HEALTHY), () -> assertThat(
+        premise("its deployment has succeeded", await("a deployment", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                         job.deployment())
                 .hasValueSatisfying(deployment -> {
                     assertThat(deployment.jobVersion()).isEqualTo(version);

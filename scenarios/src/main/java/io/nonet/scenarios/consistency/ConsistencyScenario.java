@@ -24,7 +24,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.junit.VacuousScenarioError;
-import io.nonet.scenarios.RaftStory;
+import io.nonet.scenarios.RaftSteps;
 import io.nonet.scenarios.consistency.Promise.Guarantee;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
@@ -66,7 +66,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
     @DisplayName("Consul keeps its consistency promises")
     @EnumSource
     void consulKeepsItsPromises(Disturbance disturbance) {
-        RaftStory raft = RaftStory.consul(cluster, story);
+        RaftSteps raft = RaftSteps.consul(cluster, story);
         NodeSpec leader = raft.leader();
         List<String> followers = names(without(leader, cluster.topology().consulServers()));
         RunningWorkload workload = Workload.REGISTER.start(cluster, random);
@@ -127,7 +127,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
         }
     }
 
-    private void restartAll(RaftStory raft, RunningWorkload workload) {
+    private void restartAll(RaftSteps raft, RunningWorkload workload) {
         long start = now();
         raft.leaderLast((server, leader) -> restart(raft, server, leader));
         long end = now();
@@ -205,7 +205,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                 / 1e9;
     }
 
-    private void restart(RaftStory raft, NodeSpec server, NodeSpec leader) {
+    private void restart(RaftSteps raft, NodeSpec server, NodeSpec leader) {
         long leaderIndex = raft.system().raft(leader).appliedIndex();
         ProcessFault fault = new ProcessFault(server.name(), Service.CONSUL, Action.RESTART);
         try (var restart = inject("restart the Consul agent of " + server.name(), fault)) {

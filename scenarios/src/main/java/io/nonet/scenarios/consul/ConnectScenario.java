@@ -21,7 +21,7 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
@@ -133,7 +133,7 @@ public record ConnectScenario(Cluster cluster, Story story) implements ClusterSt
             long avoided = now();
             check(
                     "both answer once it runs again",
-                    await("answers of both", WorkloadStory.GET_HEALTHY),
+                    await("answers of both", WorkloadSteps.GET_HEALTHY),
                     () -> requireAnswers(traffic, avoided, 2));
             check("its allocation is still the same", () -> assertThat(mesh.runningIds())
                     .contains(sidecar.allocation().id()));
@@ -143,7 +143,7 @@ public record ConnectScenario(Cluster cluster, Story story) implements ClusterSt
     private RunningJob start() {
         RunningJob mesh = step("run job mesh", () -> RunningJob.run(cluster, JobFile.shipped("mesh")));
         step("allow calls from front to api", () -> allow(true));
-        premise("the job is healthy", await("healthy instances", WorkloadStory.GET_HEALTHY), () -> assertThat(
+        premise("the job is healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                         mesh.healthy())
                 .hasSize(3));
         return mesh;

@@ -17,7 +17,7 @@ import io.nonet.scenarios.GossipSettings;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Instances;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +74,7 @@ public record LostAgentScenario(Cluster cluster, Story story) implements Cluster
     @Test
     @DisplayName("a job keeps running while its client has no Consul agent")
     void aJobLivesOnWithoutTheAgentOfItsClient() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", clients().size());
             Set<String> allocations = web.runningIds();
             try (var instances = Instances.follow(cluster.consul(), web.id(), cluster.timeline());

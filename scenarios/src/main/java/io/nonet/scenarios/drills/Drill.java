@@ -10,14 +10,14 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.Help;
 import io.nonet.observe.internal.Notes;
+import io.nonet.observe.internal.Repair;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -69,7 +69,7 @@ final class Drill implements ClusterStory, AutoCloseable {
         this.limit = cluster.readiness().withSlack(Polling.READY_AGAIN);
         this.start = cluster.timeline().nanos();
         this.web = run(shipped("web"));
-        premise("its instances are healthy", await("healthy instances", WorkloadStory.GET_HEALTHY), () -> assertThat(
+        premise("its instances are healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                         web.healthy())
                 .hasSize(INSTANCES));
         // Through an agent that stays, as applications write.
@@ -116,7 +116,7 @@ final class Drill implements ClusterStory, AutoCloseable {
             writes.forEach((agent, own) -> assertThat(own.acknowledgedSince(since))
                     .as("writes that %s has acknowledged", agent.title())
                     .isGreaterThanOrEqualTo(ENOUGH_WRITES));
-            assertThat(requests.answersSince(since)).as("answers").isGreaterThanOrEqualTo(WorkloadStory.ENOUGH_ANSWERS);
+            assertThat(requests.answersSince(since)).as("answers").isGreaterThanOrEqualTo(WorkloadSteps.ENOUGH_ANSWERS);
         });
     }
 
@@ -161,7 +161,7 @@ final class Drill implements ClusterStory, AutoCloseable {
         long since = now();
         check("clients write again, and their requests are answered", () -> awaitLoad(since));
         step("stop the clients", this::close);
-        boolean isUnaided = !Help.wasGivenSince(cluster.timeline(), start);
+        boolean isUnaided = !Repair.wasPerformedSince(cluster.timeline(), start);
         if (!isUnaided) {
             Notes.notCovered(
                     cluster.timeline(), "The outage is not measured, since Nonet's help may have shortened it.");

@@ -18,7 +18,7 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ public record ClientRestartScenario(Cluster cluster, Story story) implements Clu
     @Test
     @DisplayName("a task and its service outlast a restart of their Nomad agent")
     void aTaskAndItsServiceOutlastARestartOfTheirAgent() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.runWithCount("web", 1);
             Set<String> allocations = web.runningIds();
             NodeSpec client = cluster.topology().node(web.running().get(0).nodeName());

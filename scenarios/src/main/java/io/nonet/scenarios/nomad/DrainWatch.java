@@ -16,7 +16,7 @@ import io.nonet.scenarios.workload.Instances;
 import io.nonet.scenarios.workload.LongRequests;
 import io.nonet.scenarios.workload.LongRequests.Ended;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
@@ -86,7 +86,7 @@ final class DrainWatch implements ClusterStory {
     }
 
     /** Runs a drain under traffic, and checks what must hold for each drain of a service that is made for it. */
-    void checkMovesOneByOne(WorkloadStory workload, RunningJob web, Runnable drain) {
+    void checkMovesOneByOne(WorkloadSteps workload, RunningJob web, Runnable drain) {
         for (Drain each : drains) {
             premise(
                     "instances of the service run on " + each.node().name(),
@@ -114,7 +114,7 @@ final class DrainWatch implements ClusterStory {
     }
 
     /** Runs a drain under traffic, and checks that it stops all instances at once, and that the service recovers. */
-    void checkStopsAtOnce(WorkloadStory workload, RunningJob web, Runnable drain) {
+    void checkStopsAtOnce(WorkloadSteps workload, RunningJob web, Runnable drain) {
         checkForcedMove(
                 workload,
                 web,
@@ -129,7 +129,7 @@ final class DrainWatch implements ClusterStory {
     }
 
     /** The same for a drain that stops them at {@link #SHORT_DEADLINE}, and no earlier. */
-    void checkStopsAtDeadline(WorkloadStory workload, RunningJob web, Runnable drain) {
+    void checkStopsAtDeadline(WorkloadSteps workload, RunningJob web, Runnable drain) {
         checkForcedMove(workload, web, drain, start -> {
             step(
                     "wait until Nomad tells all allocations to stop",
@@ -145,7 +145,7 @@ final class DrainWatch implements ClusterStory {
     }
 
     /** @param checkStop gets the start of the drain, on the timeline */
-    private void checkForcedMove(WorkloadStory workload, RunningJob web, Runnable drain, LongConsumer checkStop) {
+    private void checkForcedMove(WorkloadSteps workload, RunningJob web, Runnable drain, LongConsumer checkStop) {
         premise("more than one allocation runs on the client", () -> assertThat(leaving)
                 .hasSizeGreaterThan(1));
         try (var traffic = workload.askFor("web")) {
@@ -182,7 +182,7 @@ final class DrainWatch implements ClusterStory {
         cluster.endDrains();
     }
 
-    private void awaitEmpty(WorkloadStory workload) {
+    private void awaitEmpty(WorkloadSteps workload) {
         for (Drain drain : drains) {
             drain.awaitComplete();
             drain.checkNoTaskRuns();

@@ -16,7 +16,7 @@ import io.nonet.scenarios.workload.AgentsView;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
     @Test
     @DisplayName("a killed task restarts on the same client")
     void aTaskThatDiesStartsAgainWhereItWas() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", COUNT);
             try (var traffic = workload.askFor("web")) {
                 killTaskAndAwaitRestart(web);
@@ -69,7 +69,7 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
     @DisplayName("Nomad replaces the tasks of a client that loses power")
     void theTasksOfALostMachineAreReplacedAndItComesBackEmpty() {
         Replacement replacement = Replacement.expected(cluster, story);
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", COUNT);
             premise("one allocation runs on " + victim().name(), () -> assertThat(web.running())
                     .extracting(Allocation::nodeName)
@@ -105,7 +105,7 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
     @Test
     @DisplayName("tasks survive when their Nomad agent is killed")
     void theTasksOfAKilledAgentLiveOnAndAreFoundAgain() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", COUNT);
             Set<String> before = web.runningIds();
             List<String> processes = processes();

@@ -16,7 +16,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.run.SoundJob;
@@ -56,7 +56,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @Tag("smoke")
     @Needs(consul = true)
     public void aServiceMovesOneByOneAndNoRequestFails() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", healthyAfter(SLOW_START), COUNT);
             RunningJob everywhere =
                     workload.run("everywhere", this::onClients, clients().size());
@@ -74,7 +74,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @DisplayName("two drains at once still move one allocation at a time")
     @Needs(consul = true)
     void twoClientsAreLeftOneAllocationAtATime() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", job -> onClients(job).withCount(COUNT), COUNT);
             RunningJob everywhere =
                     workload.run("everywhere", this::onClients, clients().size());
@@ -126,7 +126,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @DisplayName("a forced drain stops everything at once")
     @Needs(consul = true)
     void aForcedDrainStopsAllAtOnceAndAllComesBack() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", healthyAfter(SLOW_START), COUNT);
             DrainSpec how = DrainSpec.forced();
             DrainWatch watch = watch(how, 1);
@@ -139,7 +139,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @DisplayName("a service that cannot move in time is stopped at the deadline")
     @Needs(consul = true)
     void aServiceThatCannotMoveInTimeIsStoppedAtTheDeadline() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", healthyAfter(TOO_SLOW_START), COUNT);
             DrainSpec how = DrainSpec.within(DrainWatch.SHORT_DEADLINE);
             DrainWatch watch = watch(how, 1);

@@ -13,9 +13,9 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
-import io.nonet.scenarios.RaftStory;
+import io.nonet.scenarios.RaftSteps;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ public record PeriodicJobScenario(Cluster cluster, Story story) implements Batch
     @Test
     @DisplayName("a new leader goes on launching a periodic job")
     void aNewLeaderGoesOnLaunchingAPeriodicJob() {
-        RaftStory raft = RaftStory.nomad(cluster, story);
+        RaftSteps raft = RaftSteps.nomad(cluster, story);
         NodeSpec leader = raft.leader();
         NodeSpec follower = without(leader, cluster.topology().nomadServers()).get(0);
         long term = raft.recordLeader(leader);
@@ -60,7 +60,7 @@ public record PeriodicJobScenario(Cluster cluster, Story story) implements Batch
 
         List<JobStub> launches = children(job.id());
         // A client that was connected to the killed server may get its work late.
-        launches.forEach(launch -> awaitEnded(launch.id(), WorkloadStory.GET_HEALTHY.plus(KNOWN)));
+        launches.forEach(launch -> awaitEnded(launch.id(), WorkloadSteps.GET_HEALTHY.plus(KNOWN)));
         checkEachRanOnce(launches.stream().map(BatchWork::unitOfRun).toList());
         check("no launch was repeated", () -> assertThat(launches)
                 .extracting(PeriodicJobScenario::dueTime)

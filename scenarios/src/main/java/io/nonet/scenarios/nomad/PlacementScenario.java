@@ -14,7 +14,7 @@ import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -97,7 +97,7 @@ public record PlacementScenario(Cluster cluster, Story story) implements Cluster
     @Test
     @DisplayName("a spread service scales up and down and loses no request")
     void aSpreadServiceIsScaledUpAndDownAndNoRequestFails() {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", 3);
             awaitDeployment(web);
             checkSpread(web, 1);
@@ -111,7 +111,7 @@ public record PlacementScenario(Cluster cluster, Story story) implements Cluster
         }
     }
 
-    private void scale(WorkloadStory workload, RunningJob job, int count) {
+    private void scale(WorkloadSteps workload, RunningJob job, int count) {
         step("scale the job to " + count, () -> {
             cluster.nomad().jobs().scale(job.id(), "web", count, "for more or fewer requests");
             workload.awaitHealthy(job, count);

@@ -21,7 +21,7 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.trial.internal.observe.Task;
 import java.util.Collections;
 import java.util.HashSet;
@@ -85,7 +85,7 @@ public record PreemptionScenario(Cluster cluster, Story story) implements Cluste
         SchedulerConfiguration initially = operator.schedulerConfiguration();
         premise("services may not evict others, which is the default", () -> assertThat(initially)
                 .isEqualTo(SchedulerConfiguration.DEFAULT));
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob work = fillClients();
             JobSpec web = withShareOfMemory("web").withCount(1);
             checkStaysBlocked(work, withPriority(web, LOWEST_THAT_EVICTS));

@@ -15,7 +15,7 @@ import io.nonet.scenarios.workload.Instances;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -50,7 +50,7 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
      */
     static void underTraffic(
             Cluster cluster, Story story, Consumer<ObjectNode> setUp, BiConsumer<RunningJob, Rollout> rollOut) {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web =
                     workload.run("web", job -> job.with(json -> setUp.accept(json.withObject("/Update"))), COUNT);
             // Nomad reverts to the last version whose deployment was successful.
@@ -101,7 +101,7 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
 
     void awaitCanary(long version) {
         String name = "1 canary of version " + version + " is healthy";
-        awaitDeployment(story, web, version, name, WorkloadStory.GET_HEALTHY, found -> {
+        awaitDeployment(story, web, version, name, WorkloadSteps.GET_HEALTHY, found -> {
             Deployment.Group group = found.groups().values().iterator().next();
             return group.placedCanaries().size() == 1 && group.healthy() == 1;
         });
@@ -127,13 +127,13 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
         long over = now();
         String answer = "version " + version + " ";
         step(
-                "wait until " + WorkloadStory.ENOUGH_ANSWERS + " more requests are answered",
+                "wait until " + WorkloadSteps.ENOUGH_ANSWERS + " more requests are answered",
                 await("answers of version " + version, SOON),
-                () -> assertThat(traffic.answersSince(over)).isGreaterThan(WorkloadStory.ENOUGH_ANSWERS));
+                () -> assertThat(traffic.answersSince(over)).isGreaterThan(WorkloadSteps.ENOUGH_ANSWERS));
         List<Answered> answers = traffic.requests();
         check("only version " + version + " answers requests", () -> assertThat(answers)
                 .filteredOn(one -> !one.isFailure() && one.startNanos() > over)
-                .hasSizeGreaterThan(WorkloadStory.ENOUGH_ANSWERS)
+                .hasSizeGreaterThan(WorkloadSteps.ENOUGH_ANSWERS)
                 .allMatch(one -> one.body().startsWith(answer)));
     }
 

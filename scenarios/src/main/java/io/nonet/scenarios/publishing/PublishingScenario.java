@@ -17,7 +17,7 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.WorkloadSteps;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -62,7 +62,7 @@ public record PublishingScenario(Cluster cluster, Story story) implements Cluste
     }
 
     private void updateAndDrain(LoadBalancerType type) {
-        try (var workload = WorkloadStory.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run(SERVICE, COUNT);
             awaitDeployed("wait until the first deployment is successful", web, 0);
             try (var balancer = step(
@@ -79,7 +79,7 @@ public record PublishingScenario(Cluster cluster, Story story) implements Cluste
     }
 
     private void underTraffic(
-            WorkloadStory workload, LoadBalancer balancer, String change, Consumer<ServiceTraffic> action) {
+            WorkloadSteps workload, LoadBalancer balancer, String change, Consumer<ServiceTraffic> action) {
         try (var traffic = ServiceTraffic.at(balancer.address(), SERVICE, cluster.timeline())) {
             workload.enoughAnswers("before the " + change, traffic, 0);
             action.accept(traffic);
@@ -87,7 +87,7 @@ public record PublishingScenario(Cluster cluster, Story story) implements Cluste
         }
     }
 
-    private void update(WorkloadStory workload, RunningJob web, ServiceTraffic traffic) {
+    private void update(WorkloadSteps workload, RunningJob web, ServiceTraffic traffic) {
         RunningJob updated = step("submit a new version", () -> web.change(job -> job.withMeta("version", "2")));
         awaitDeployed("wait until its deployment is successful", updated, 1);
         long deployedAt = now();
@@ -115,7 +115,7 @@ public record PublishingScenario(Cluster cluster, Story story) implements Cluste
                 }));
     }
 
-    private void drain(WorkloadStory workload, RunningJob web, Drain drain, ServiceTraffic traffic) {
+    private void drain(WorkloadSteps workload, RunningJob web, Drain drain, ServiceTraffic traffic) {
         List<String> drained = drain.running().stream().map(Allocation::id).toList();
         premise("instances on " + drain.node().name() + " answered requests", () -> assertThat(traffic.requests())
                 .anyMatch(answer -> drained.stream().anyMatch(answer.body()::contains)));

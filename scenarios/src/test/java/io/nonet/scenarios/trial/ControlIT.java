@@ -19,7 +19,7 @@ import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.run.ControlRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +73,7 @@ class ControlIT {
 
         ControlRun.requireSoundJobsSurvive(job, calledFor, "It has failed.");
 
-        assertThat(calledFor).allMatch(one -> Disturber.of(one).hasControl());
+        assertThat(calledFor).allMatch(one -> DisturbanceAction.of(one).hasControl());
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .filteredOn(step -> step.description().startsWith("control: "))
                 .hasSizeGreaterThanOrEqualTo(calledFor.size());

@@ -76,7 +76,8 @@ final class AgentFiles {
         for (Read read : valid) {
             reader.owner(read)
                     .filter(agent -> reader.isLoaded(read, agent, byPlaybooks))
-                    .ifPresent(agent -> files.add(new Holes(agent, read.text, remarks).resolve(read.settings.all())));
+                    .ifPresent(agent -> files.add(
+                            new MissingValueResolver(agent, read.text, remarks).resolve(read.settings.all())));
         }
         reader.onlyVariables.forEach(read -> reader.askForContent(read, files));
         return MachineFolders.arrange(files, remarks);
@@ -88,9 +89,9 @@ final class AgentFiles {
         if (read.text.use() == Use.WRITTEN
                 && files.stream().anyMatch(file -> file.agent() == agent && file.use() == Use.FOUND)) {
             remarks.assume("that " + read.text.file() + " writes one of this folder's files to "
-                    + Hole.shown(read.text.path().replaceFirst(".*/", "")));
+                    + MissingValue.shown(read.text.path().replaceFirst(".*/", "")));
         } else {
-            new Holes(agent, read.text, remarks).resolve(read.settings.all());
+            new MissingValueResolver(agent, read.text, remarks).resolve(read.settings.all());
         }
     }
 
@@ -117,7 +118,7 @@ final class AgentFiles {
             if (!FileOwner.isForeign(code)) {
                 AgentSettings settings = new AgentSettings(ConfigurationReader.read(text.file(), text.text()));
                 if (settings.all().stream()
-                        .allMatch(setting -> Hole.isIn(setting.path().get(0)))) {
+                        .allMatch(setting -> MissingValue.isIn(setting.path().get(0)))) {
                     if (!settings.all().isEmpty() && text.use() != Use.FOUND && isInOwnFolder(text.path())) {
                         onlyVariables.add(new Read(text, settings));
                     }
@@ -162,7 +163,7 @@ final class AgentFiles {
                 .toList();
         if (!conditions.isEmpty() && !conditions.contains("")) {
             conditions.forEach(name -> remarks.ask(name, place, "which of its parts the file has"));
-        } else if (!conditions.isEmpty() || Hole.isIn(text.text())) {
+        } else if (!conditions.isEmpty() || MissingValue.isIn(text.text())) {
             remarks.refuse(Obstacle.TEMPLATE, place);
         } else {
             remarks.refuse(

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A text that may configure an agent, with its templates filled in and a {@link Hole} for each missing value.
+ * A text that may configure an agent, with its templates filled in and a {@link MissingValue} for each missing value.
  *
  * @param file the user's file that has it, perhaps as a heredoc
  * @param path where it lies below the user's folder; where a machine gets it, if it is installed

@@ -90,7 +90,7 @@ public final class ConfigurationReader {
         for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
             String read = token.kind() == Kind.OPENING ? string(token.text()) : token.text();
             if (read.matches("[\n},]")) {
-                endHoles();
+                endMissingValues();
             }
             if (!token.isBlank() && !read.equals(",")) {
                 tokenStart = token.start();
@@ -99,15 +99,15 @@ public final class ConfigurationReader {
             }
             line += (int) read.chars().filter(c -> c == '\n').count();
         }
-        endHoles();
+        endMissingValues();
         if (open.size() > 1 || valueIsNext || !keys.isEmpty()) {
             throw wrong("a closing bracket or a value", "the end of the file");
         }
     }
 
-    /** A {@link Hole} by itself stands for whole settings. */
-    private void endHoles() {
-        if (!valueIsNext && !keys.isEmpty() && keys.stream().allMatch(Hole::isIn)) {
+    /** A {@link MissingValue} by itself stands for whole settings. */
+    private void endMissingValues() {
+        if (!valueIsNext && !keys.isEmpty() && keys.stream().allMatch(MissingValue::isIn)) {
             value(Form.TEXT, keys.get(0));
         }
     }
@@ -134,7 +134,7 @@ public final class ConfigurationReader {
             close(c == ']');
         } else if ((c == '=' || c == ':') && !keys.isEmpty() && !valueIsNext) {
             valueIsNext = true;
-        } else if (Hole.isIn(token) && !token.startsWith("<<")) {
+        } else if (MissingValue.isIn(token) && !token.startsWith("<<")) {
             word(token);
         } else if (valueIsNext || inList()) {
             // Agents refuse other values too, but they log them, and one may be a secret without its quotation

@@ -126,7 +126,7 @@ final class HonouredSettings {
         }
         Row row = found.get();
         if (row.treatment() == Treatment.REPLACED) {
-            note(Outcome.REPLACED, setting, Hole.shown(row.nameOf(setting)), row.detail());
+            note(Outcome.REPLACED, setting, MissingValue.shown(row.nameOf(setting)), row.detail());
         } else if (UserBehaviour.isTooQuiet(setting)) {
             note(Outcome.REPLACED, setting, setting.key(), "nonet");
             remarks.assume("the log level INFO in place of a quieter one, since scenarios read the agents' logs");
@@ -155,13 +155,13 @@ final class HonouredSettings {
         remarks.notes.add(new Note(outcome, setting.place(), key, detail));
     }
 
-    /** The values that a client's files state and its node does not get, by their keys. A {@link Hole} stands for one that a template lacks. */
+    /** The values that a client's files state and its node does not get, by their keys. A {@link MissingValue} stands for one that a template lacks. */
     Map<String, String> withheld(ConfiguredAgent user) {
         AgentSettings settings = user.settings();
         Map<String, String> values = new TreeMap<>();
         user.files().forEach(file -> file.open().stream()
                 .filter(key -> settings.text(key).isEmpty())
-                .forEach(key -> values.put(key, Hole.of(""))));
+                .forEach(key -> values.put(key, MissingValue.of(""))));
         settings.values()
                 .filter(setting -> setting.isWithin("client.meta") && isMasked(setting))
                 .forEach(setting -> values.put(String.join(".", setting.path()), setting.text()));

@@ -50,7 +50,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
                     Optional.ofNullable(wanted.get(key)).filter(stays.negate()).flatMap(one -> onNode(to, next, one));
             boolean isRehearsed =
                     row.isPresent() && !before.equals(after) && (after.isPresent() || !wanted.containsKey(key));
-            String name = Hole.shown(row.filter(one -> one.treatment() == Treatment.REPLACED)
+            String name = MissingValue.shown(row.filter(one -> one.treatment() == Treatment.REPLACED)
                     .map(one -> one.nameOf(setting))
                     .orElse(key));
             String how = !isRehearsed
@@ -76,7 +76,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
                         one.key(),
                         "",
                         LikeSummary.printable(
-                                Hole.shown(one.key()) + " (" + one.file() + "), which a template leaves open"),
+                                MissingValue.shown(one.key()) + " (" + one.file() + "), which a template leaves open"),
                         false)));
         return found;
     }
@@ -86,7 +86,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
         return topology.like().orElseThrow().withheld().texts(profile).stream()
                 .flatMap(text -> ConfigurationReader.read(text.file(), text.text()).stream()
                         .filter(setting -> setting.form() != Form.BLOCK)
-                        .filter(setting -> Hole.isIn(setting.text())
+                        .filter(setting -> MissingValue.isIn(setting.text())
                                 || !text.line(setting.line()).conditions().isEmpty()))
                 .filter(setting -> SettingTable.find(profile.agent(), setting)
                         .filter(row -> row.treatment() != Treatment.REPLACED)

@@ -37,7 +37,7 @@ record StandInText(AgentText source, String name, String text) {
         StandInText whole = new StandInText(source, "file." + ending(source), source.text());
         Map<List<?>, Boolean> verdicts = new HashMap<>();
         for (AgentSetting setting : ConfigurationReader.read(source.file(), source.text())) {
-            boolean isKnown = source.line(setting.line()).conditions().isEmpty() && !Hole.isIn(setting.key());
+            boolean isKnown = source.line(setting.line()).conditions().isEmpty() && !MissingValue.isIn(setting.key());
             verdicts.merge(
                     List.of(setting.key(), setting.line()), isKnown && isKept.test(setting), Boolean::logicalAnd);
         }
@@ -95,7 +95,7 @@ record StandInText(AgentText source, String name, String text) {
         boolean isWhole = row.filter(one -> one.treatment() == SettingTable.Treatment.REPLACED)
                         .isPresent()
                 || !written.contains("{");
-        if (Hole.isIn(member.setting().key())
+        if (MissingValue.isIn(member.setting().key())
                 || !source.line(first).conditions().isEmpty()) {
             return true;
         }
@@ -103,7 +103,7 @@ record StandInText(AgentText source, String name, String text) {
                 .isEmpty());
         boolean isPath = row.filter(one -> one.detail().equals("paths")).isPresent()
                 && member.setting().key().matches(".*(path|dir|file)");
-        return isWhole && (isUnsure || (Hole.isIn(written) && !isPath));
+        return isWhole && (isUnsure || (MissingValue.isIn(written) && !isPath));
     }
 
     /** Each key with its value or block, the inner ones first. */

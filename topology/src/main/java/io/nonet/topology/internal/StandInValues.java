@@ -61,7 +61,8 @@ final class StandInValues {
             return Optional.of(gossipKey(value, number));
         } else if (UUID.matcher(value).matches()) {
             return Optional.of("00000000-0000-4000-8000-%012d".formatted(number));
-        } else if (value.matches("(?s)(unix://)?/.*") || (Hole.isIn(value) && key.matches(".*(path|dir|file)"))) {
+        } else if (value.matches("(?s)(unix://)?/.*")
+                || (MissingValue.isIn(value) && key.matches(".*(path|dir|file)"))) {
             return Optional.of((value.startsWith("unix") ? "unix://" : "") + "/tmp/" + MARK + number);
         } else if (OF_AN_ADDRESS.matcher(key).matches()
                 || LIKE_AN_ADDRESS.matcher(value).matches()) {

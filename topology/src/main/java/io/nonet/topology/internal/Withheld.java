@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /**
  * What the user's files have, and no node gets. It may be secret, so it is neither printed nor stored.
  *
- * @param values for each derived node by its name: masked metadata, and a {@link Hole} for each name that a template lacks. Their keys are
+ * @param values for each derived node by its name: masked metadata, and a {@link MissingValue} for each name that a template lacks. Their keys are
  *     such as {@code client.meta.zone} and {@code datacenter}
  * @param texts the files of each kind of agent, by its label and the name of its first node
  * @param stated all their settings, by the same
@@ -74,7 +74,9 @@ public record Withheld(
     private static ClientSettings with(ClientSettings client, Map<String, String> withheld, Choice choice) {
         Map<String, String> chosen = new TreeMap<>();
         withheld.forEach((key, stated) -> choice.of(
-                        key, Optional.of(stated).filter(text -> !Hole.isIn(text)), HonouredSettings.namesASecret(key))
+                        key,
+                        Optional.of(stated).filter(text -> !MissingValue.isIn(text)),
+                        HonouredSettings.namesASecret(key))
                 .ifPresent(value -> chosen.put(key, value)));
         Map<String, String> meta = new TreeMap<>(client.meta());
         chosen.forEach((key, value) -> {

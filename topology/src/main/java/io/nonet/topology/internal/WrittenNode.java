@@ -114,7 +114,7 @@ record WrittenNode(WrittenFiles all, WrittenAgent written, NodeFiles files) {
                 && SettingTable.find(written.agent(), setting)
                         .filter(row -> row.treatment() == SettingTable.Treatment.HONOURED)
                         .isPresent()
-                && !Hole.isIn(setting.text());
+                && !MissingValue.isIn(setting.text());
     }
 
     /** Empty if a text stays as it is. */

@@ -104,13 +104,13 @@ class StandInTextTest {
 
     @Test
     void whatATemplateLeavesOpenIsLeftOut() {
-        String hole = Hole.of("x");
+        String placeholder = MissingValue.of("x");
         String text =
                 "name = \"X\"\ntls {\n http = true\n ca_file = \"X\"\n}\nclient {\n enabled = true\n host_volume \"a\" { path = \"X\" }\n}";
 
-        assertThat(of(Agent.NOMAD, text.replace("X", hole)).text())
+        assertThat(of(Agent.NOMAD, text.replace("X", placeholder)).text())
                 .contains("enabled = true", "path = \"/tmp/")
-                .doesNotContain(hole, "name", "tls");
+                .doesNotContain(placeholder, "name", "tls");
     }
 
     private static String value(String text) {

@@ -72,7 +72,7 @@ public record FileScope(Path root, List<Path> folders) {
     }
 
     /** All that a path in the job file may mean. */
-    public List<Path> meanings(String named) {
+    public List<Path> bindings(String named) {
         return folders.stream()
                 .flatMap(folder -> resolve(folder, named).stream())
                 .distinct()

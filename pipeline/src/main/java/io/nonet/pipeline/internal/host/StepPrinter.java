@@ -6,7 +6,7 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
 import io.nonet.observe.TimedObservation;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -24,7 +24,7 @@ public record StepPrinter(Consumer<String> say, boolean withSteps) implements Ob
             say.accept("nonet: warning: " + step.description());
         } else if (observation instanceof Step step
                 && step.stage() == StepStage.STARTED
-                && step.id().equals(Optional.of(Help.STEP_ID))) {
+                && step.id().equals(Optional.of(Repair.STEP_ID))) {
             say.accept("nonet: " + step.description() + " (--no-repair leaves this out)");
         } else if (withSteps && observation instanceof Step step && step.stage() == StepStage.STARTED) {
             say.accept("nonet: " + step.description());

@@ -143,10 +143,10 @@ public final class Regressions {
         for (String named : ReadFiles.of(job.file().hcl())) {
             if (job.substitutes().madeUp().contains(job.file().withoutSecrets(MadeUp.file(named)))) {
                 boolean wasThere =
-                        formerScope.meanings(named).stream().anyMatch(one -> changes.has(one) || Files.exists(one));
+                        formerScope.bindings(named).stream().anyMatch(one -> changes.has(one) || Files.exists(one));
                 if (wasThere
                         || (added.contains(named)
-                                && scope.meanings(named).stream().noneMatch(changes::ignores))) {
+                                && scope.bindings(named).stream().noneMatch(changes::ignores))) {
                     found.add("it reads \"" + named + "\", which does not exist");
                 }
             }

@@ -124,7 +124,7 @@ final class ChangedInputs {
         FileScope scope = FileScope.of(own, file.folder());
         List<Path> read = named.stream()
                 .filter(path -> !path.equals("."))
-                .flatMap(path -> scope.meanings(path).stream())
+                .flatMap(path -> scope.bindings(path).stream())
                 .toList();
         String words = named.contains(".") ? textsOf(job, text) : "";
         return read.stream().anyMatch(path -> !Files.isDirectory(path) && isChanged(path))

@@ -196,8 +196,8 @@ public final class Changes {
         String text = HclLexer.withoutComments(InputFile.textOrNothing(job));
         List<String> read = text.matches("(?s).*\\b(fileexists|try|can)\\(.*") ? List.of() : ReadFiles.of(text);
         return read.stream()
-                .map(scope::meanings)
-                .filter(meanings -> meanings.stream().noneMatch(Files::exists))
+                .map(scope::bindings)
+                .filter(bindings -> bindings.stream().noneMatch(Files::exists))
                 .flatMap(List::stream)
                 .filter(gone -> ChangedInputs.namesOf(gone).stream().anyMatch(files::contains))
                 .findFirst();

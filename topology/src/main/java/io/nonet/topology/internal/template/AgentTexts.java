@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.AgentText.Use;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.Remarks;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -110,8 +110,9 @@ public final class AgentTexts {
         texts.removeIf(text -> folder.included.contains(text.file())
                 && texts.stream()
                         .anyMatch(other -> !other.file().equals(text.file())
-                                && Hole.shown(other.text())
-                                        .contains(Hole.shown(text.text()).strip())));
+                                && MissingValue.shown(other.text())
+                                        .contains(
+                                                MissingValue.shown(text.text()).strip())));
         for (AgentText text : installed) {
             texts.add(text.with(
                     words.fill(text.lines(), new Scope(given.of(List.of()), (name, any) -> Optional.empty()))));
@@ -154,7 +155,8 @@ public final class AgentTexts {
                 texts.add(new AgentText(
                         file,
                         script + "/"
-                                + Folder.resolve("", Hole.shown(written.path().isEmpty() ? "*" : written.path())),
+                                + Folder.resolve(
+                                        "", MissingValue.shown(written.path().isEmpty() ? "*" : written.path())),
                         one.kind,
                         Use.WRITTEN,
                         written.lines(),
@@ -210,7 +212,7 @@ public final class AgentTexts {
                                 .computeIfAbsent(Folder.of(file), AgentTexts.this::valuesIn)
                                 .get(name))
                         .map(value -> HostVariables.filled(value, scope))
-                        .or(() -> Optional.of(Values.text(Hole.doubtful(name)))
+                        .or(() -> Optional.of(Values.text(MissingValue.doubtful(name)))
                                 .filter(any -> name.matches(
                                         "ansible_\\w++|inventory_hostname\\w*+|group_names|groups|hostvars")));
             }

@@ -1,7 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import io.nonet.topology.internal.AgentText;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.Remarks;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * A task or a command that writes a file in a way that Nonet does not follow.
  *
  * @param place a file and a line
- * @param tool such as {@code sed}; a {@link Hole} if it would be followed with the value of that variable
+ * @param tool such as {@code sed}; a {@link MissingValue} if it would be followed with the value of that variable
  * @param target its path on the machine
  */
 record Edit(String place, String tool, String target) {
@@ -25,7 +25,7 @@ record Edit(String place, String tool, String target) {
     /** Whether an agent could load a file of this name. */
     static boolean isOfSettings(String path) {
         return path.matches("(?s).*(\\.(hcl|json)|\\*)")
-                || Hole.isIn(Folder.name(path).replaceFirst("(?s).*\\.(?=\\w++$)", ""));
+                || MissingValue.isIn(Folder.name(path).replaceFirst("(?s).*\\.(?=\\w++$)", ""));
     }
 
     /** @param texts show the folders and the names that agents' files have in this repository */
@@ -48,15 +48,16 @@ record Edit(String place, String tool, String target) {
             String path = edit.target.replaceFirst("/$", "");
             boolean isWholeFolder = (path.endsWith(".d") || folders.contains(path + "/"))
                     && edit.tool.matches("unarchive|synchronize|git|cp|mv|rsync");
-            boolean isAgents = OF_AN_AGENT.matcher(Hole.shown(path)).matches()
+            boolean isAgents = OF_AN_AGENT.matcher(MissingValue.shown(path)).matches()
                     || folders.contains(isWholeFolder ? path + "/" : Folder.of(path))
                     || names.contains(path)
                     || names.contains(Folder.name(path));
-            if (isAgents && Hole.isIn(edit.tool)) {
-                Hole.namesIn(edit.tool).forEach(name -> remarks.ask(name, edit.place, "what it writes"));
+            if (isAgents && MissingValue.isIn(edit.tool)) {
+                MissingValue.namesIn(edit.tool).forEach(name -> remarks.ask(name, edit.place, "what it writes"));
             } else if (isAgents && (isWholeFolder || isOfSettings(path))) {
                 remarks.refuse(
-                        Remarks.Obstacle.UNFOLLOWED, edit.place + ": " + edit.tool + " writes " + Hole.shown(path));
+                        Remarks.Obstacle.UNFOLLOWED,
+                        edit.place + ": " + edit.tool + " writes " + MissingValue.shown(path));
             }
         }
     }

@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.HclLexer;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,9 +72,9 @@ final class Expression {
     private JsonNode whole() {
         try {
             JsonNode value = choice();
-            return token.isEmpty() ? value : text(Hole.doubtful(""));
+            return token.isEmpty() ? value : text(MissingValue.doubtful(""));
         } catch (NotUnderstood e) {
-            return text(Hole.doubtful(""));
+            return text(MissingValue.doubtful(""));
         }
     }
 
@@ -275,14 +275,18 @@ final class Expression {
 
     private JsonNode part(JsonNode whole, JsonNode key) {
         if (isUnknown(whole)) {
-            if (!Hole.isAllOf(whole.asText()) || Hole.namesIn(whole.asText()).contains("")) {
+            if (!MissingValue.isAllOf(whole.asText())
+                    || MissingValue.namesIn(whole.asText()).contains("")) {
                 return checked(unknown(whole), List.of(whole));
             }
-            String name = Hole.namesIn(whole.asText()).iterator().next() + "." + print(key);
-            // The user gives it under the name of its hole.
+            String name = MissingValue.namesIn(whole.asText()).iterator().next() + "." + print(key);
+            // The user gives it under the name of its placeholder.
             return scope.find(name)
-                    .or(() -> scope.given(Hole.namesIn(Hole.of(name)).iterator().next()))
-                    .orElseGet(() -> text(Values.isUndefined(whole) ? Hole.undefined(name) : Hole.doubtful(name)));
+                    .or(() -> scope.given(MissingValue.namesIn(MissingValue.of(name))
+                            .iterator()
+                            .next()))
+                    .orElseGet(() -> text(
+                            Values.isUndefined(whole) ? MissingValue.undefined(name) : MissingValue.doubtful(name)));
         }
         JsonNode found;
         if (whole.isArray() && key.isIntegralNumber() && (isJinja || key.asLong() >= 0)) {
@@ -295,7 +299,7 @@ final class Expression {
             found = whole.path(key.asText());
         }
         if (found.isMissingNode()) {
-            return isJinja ? text(Hole.undefined("")) : new Values.Failed();
+            return isJinja ? text(MissingValue.undefined("")) : new Values.Failed();
         }
         return found;
     }

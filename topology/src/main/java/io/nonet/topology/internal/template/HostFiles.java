@@ -3,7 +3,7 @@ package io.nonet.topology.internal.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.Remarks;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -197,9 +197,10 @@ final class HostFiles {
                 || Template.hasBackslashInExpression(
                         step.task.argument("content").asText())
                 || step.task.arguments().toString().matches("(?s).*\"\\w+_(string|blocks)\":.*")) {
-            if (Hole.isIn(source) && !Hole.namesIn(source).contains("")) {
+            if (MissingValue.isIn(source) && !MissingValue.namesIn(source).contains("")) {
                 String place = folder.place(step.file, step.task.entry());
-                Hole.namesIn(source).forEach(name -> unfollowed.add(new Edit(place, Hole.of(name), path)));
+                MissingValue.namesIn(source)
+                        .forEach(name -> unfollowed.add(new Edit(place, MissingValue.of(name), path)));
             } else {
                 skip(step, path);
             }

@@ -5,7 +5,7 @@ import static io.nonet.topology.internal.template.Values.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.template.Roles.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -94,7 +94,7 @@ final class HostRun {
                                     .withParameters(entry.path("vars"))
                                     .in(file)),
                             () -> refuseIfOfAgent(
-                                    name.matches("(\\.\\.)?/.*") || Hole.isIn(name) ? name : "", entry, outer));
+                                    name.matches("(\\.\\.)?/.*") || MissingValue.isIn(name) ? name : "", entry, outer));
         }
     }
 
@@ -107,8 +107,8 @@ final class HostRun {
                 .flatMap(one -> oneOrMany(HostVariables.filled(one, scope(place))).stream())
                 .map(Values::print)
                 .collect(Collectors.joining(","));
-        if (Hole.isIn(hosts)) {
-            play.conditions.addAll(Hole.namesIn(hosts));
+        if (MissingValue.isIn(hosts)) {
+            play.conditions.addAll(MissingValue.namesIn(hosts));
         } else if (!Inventory.understands(hosts)) {
             play.conditions.add("");
         } else if (!variables.inventory.matches(hosts, host)) {
@@ -119,14 +119,14 @@ final class HostRun {
         }
         oneOrMany(entry.path("vars_prompt"))
                 .forEach(prompt ->
-                        play.own.add(Values.map().put(prompt.path("name").asText(), Hole.of(""))));
+                        play.own.add(Values.map().put(prompt.path("name").asText(), MissingValue.of(""))));
         for (JsonNode choices : oneOrMany(entry.path("vars_files"))) {
             Optional<String> found = oneOrMany(choices).stream()
                     .flatMap(name -> near(place).find(text(name, place), "vars/").stream())
                     .findFirst();
             found.ifPresentOrElse(
                     file -> play.own.add(folder.variables(file)),
-                    () -> folder.closed.add(Hole.shown(text(choices, place))));
+                    () -> folder.closed.add(MissingValue.shown(text(choices, place))));
             refuseIfUnknown(text(choices, place), found, choices, place);
         }
         entry.path("roles").forEach(call -> load(call, place).ifPresent(this::publish));
@@ -293,7 +293,7 @@ final class HostRun {
                 results.add(entry.path("register").asText());
                 facts.put(
                         entry.path("register").asText(),
-                        Hole.of(entry.path("register").asText()));
+                        MissingValue.of(entry.path("register").asText()));
             }
         }
     }
@@ -304,7 +304,7 @@ final class HostRun {
         boolean isUnknown = (entry.has("run_once")
                         && (isBlock || entry.toString().matches("(?s).*(set_fact|_tasks|_role)\".*\\{\\{.*")))
                 || (isBlock && entry.has("delegate_to"));
-        return isUnknown ? Values.map().put("when", Hole.of("")) : Values.map();
+        return isUnknown ? Values.map().put("when", MissingValue.of("")) : Values.map();
     }
 
     private void task(Task task, TaskPlace place) {
@@ -356,12 +356,13 @@ final class HostRun {
     private Optional<Set<String>> conditions(TaskPlace place) {
         Set<String> conditions = new TreeSet<>(play.conditions);
         for (JsonNode condition : place.conditions()) {
-            JsonNode value = Hole.isIn(condition.asText()) ? condition : truthOf(print(condition), scope(place));
+            JsonNode value =
+                    MissingValue.isIn(condition.asText()) ? condition : truthOf(print(condition), scope(place));
             if (!Values.holds(value).orElse(true)) {
                 return Optional.empty();
             }
             if (Values.holds(value).isEmpty()) {
-                conditions.addAll(Hole.namesIn(Values.unknown(value).asText()));
+                conditions.addAll(MissingValue.namesIn(Values.unknown(value).asText()));
             }
         }
         return Optional.of(conditions);
@@ -372,7 +373,7 @@ final class HostRun {
         String bare = code.strip().replaceFirst("(?s)^\\{\\{(.*)}}$", "$1").strip();
         JsonNode value = Expression.condition(bare, Language.ANSIBLE, scope);
         return Python.isText(value) && value.asText().matches("(?i)false|no")
-                ? Values.text(Hole.of(bare.matches("\\w++") ? bare : ""))
+                ? Values.text(MissingValue.of(bare.matches("\\w++") ? bare : ""))
                 : value;
     }
 
@@ -418,7 +419,7 @@ final class HostRun {
         if (conditions.isEmpty()) {
             layer.set(name, value);
         } else if (!scope(place).find(name).equals(Optional.of(value))) {
-            layer.put(name, Hole.doubtful(name));
+            layer.put(name, MissingValue.doubtful(name));
         }
     }
 
@@ -433,7 +434,7 @@ final class HostRun {
                         .orElse(List.of())
                 : near(place).candidates(name, "vars/");
         Set<String> unsure = new HashSet<>(conditions);
-        unsure.addAll(Hole.namesIn(name));
+        unsure.addAll(MissingValue.namesIn(name));
         if (task.arguments().properties().stream().anyMatch(key -> !key.getKey().matches("file|free_form|dir|name"))) {
             unsure.add("");
         }
@@ -448,23 +449,26 @@ final class HostRun {
     private void include(Task task, TaskPlace place) {
         String name = text(task.argument("file", "free_form"), place);
         List<String> found = near(place).candidates(name, "tasks/");
-        TaskPlace inner = Hole.isIn(name) ? place.when(Values.map().put("when", Hole.of(Hole.namesIn(name)))) : place;
+        TaskPlace inner = MissingValue.isIn(name)
+                ? place.when(Values.map().put("when", MissingValue.of(MissingValue.namesIn(name))))
+                : place;
         found.stream()
-                .filter(file -> !Hole.isIn(name) || (!file.equals(place.file()) && !file.matches(".*/main\\.ya?ml")))
+                .filter(file ->
+                        !MissingValue.isIn(name) || (!file.equals(place.file()) && !file.matches(".*/main\\.ya?ml")))
                 .forEach(file -> {
                     if (!task.module().equals("import_tasks")) {
                         publishImports(folder.tasks(file), inner.in(file));
                     }
                     tasks(folder.tasks(file), inner.in(file));
                 });
-        if (found.isEmpty() && !Hole.isIn(name)) {
+        if (found.isEmpty() && !MissingValue.isIn(name)) {
             refuseIfOfAgent(name, task.entry(), place);
         }
     }
 
     private void refuseIfUnknown(String name, Optional<String> found, JsonNode entry, TaskPlace place) {
-        if (found.isEmpty() && Hole.isIn(name) && conditions(place).isPresent()) {
-            Hole.namesIn(name).forEach(variable -> files.ask(variable, folder.place(place.file(), entry)));
+        if (found.isEmpty() && MissingValue.isIn(name) && conditions(place).isPresent()) {
+            MissingValue.namesIn(name).forEach(variable -> files.ask(variable, folder.place(place.file(), entry)));
         }
     }
 

@@ -2,7 +2,7 @@ package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -104,17 +104,19 @@ final class HostVariables {
                     case "groups" -> groups;
                     case "playbook_dir" -> Values.text("/" + Folder.of(playbook));
                     case "inventory_dir" -> Values.text("/" + besideInventory);
-                    case "ansible_host" -> Values.text(inventory.isAssumed() ? Hole.of(name) : host);
+                    case "ansible_host" -> Values.text(inventory.isAssumed() ? MissingValue.of(name) : host);
                     case "ansible_managed" -> Values.text("Ansible managed");
                     case "ansible_check_mode" -> Values.truth(false);
                     // A machine is usually called as in the inventory.
                     case "ansible_hostname", "ansible_facts.hostname" ->
-                        Values.text(hasName ? shortName(host) : Hole.of(name));
+                        Values.text(hasName ? shortName(host) : MissingValue.of(name));
                     default -> {
                         if (OF_ANSIBLE.matcher(name).matches()) {
-                            yield Values.text(Hole.of(name));
+                            yield Values.text(MissingValue.of(name));
                         }
-                        yield fact.equals(name) ? null : Values.text(FACTS.getOrDefault(fact, Hole.doubtful(name)));
+                        yield fact.equals(name)
+                                ? null
+                                : Values.text(FACTS.getOrDefault(fact, MissingValue.doubtful(name)));
                     }
                 });
     }
@@ -132,7 +134,7 @@ final class HostVariables {
         }
         return scope.reading((other, inner) -> find(other, of(host, playbook), host, playbook, inner))
                 .find(name)
-                .filter(value -> !Hole.mayBeUndefined(Values.print(value)));
+                .filter(value -> !MissingValue.mayBeUndefined(Values.print(value)));
     }
 
     /** A value is a template, too. */

@@ -3,7 +3,7 @@ package io.nonet.topology.internal.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -103,7 +103,7 @@ final class Inventory {
                 String[] sides = (line + (line.contains("=") ? "" : "=")).split("=", 2);
                 variables(groupVariables, group).set(sides[0].strip(), literal(sides[1].strip()));
             } else {
-                String words = BEFORE_COMMENT.matcher(line).replaceFirst("$1").replace("\\", Hole.of(""));
+                String words = BEFORE_COMMENT.matcher(line).replaceFirst("$1").replace("\\", MissingValue.of(""));
                 for (String host : add(first, group)) {
                     variables(hostVariables, host).setAll(assignments(words));
                 }

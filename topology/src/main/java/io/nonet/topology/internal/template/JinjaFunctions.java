@@ -16,7 +16,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,7 +79,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                 || (signature.equals("comment/1") && argument(0).equals(text("c")))) {
             return orUnknown(commented(arguments.isEmpty() ? "#" : "//"));
         }
-        if (isUnknown(value) && Hole.isAllOf(value.asText())) {
+        if (isUnknown(value) && MissingValue.isAllOf(value.asText())) {
             return unknown(value);
         }
         if (signature.matches("to_json/0|tojson/0|to_nice_json/([01]|0 indent)")) {
@@ -119,7 +119,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     private JsonNode orDefault() {
         JsonNode otherwise = arguments.isEmpty() ? text("") : argument(0);
         if (isUndefined(value)) {
-            scope.unset.addAll(Hole.namesIn(value.asText()));
+            scope.unset.addAll(MissingValue.namesIn(value.asText()));
             return otherwise;
         }
         JsonNode alsoIfEmpty = named.getOrDefault("boolean", argument(1));
@@ -171,7 +171,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     private @Nullable JsonNode replaced(String text) {
         String old = str(argument(0));
         String other = str(argument(1));
-        return old.isEmpty() || Hole.isIn(text) || (long) text.length() * other.length() > 1_000_000
+        return old.isEmpty() || MissingValue.isIn(text) || (long) text.length() * other.length() > 1_000_000
                 ? null
                 : text(text.replace(old, other));
     }
@@ -246,8 +246,8 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         String signature = signature(name);
         if (signature.matches("(un)?defined/0")) {
             if (isUndefined(value)) {
-                scope.unset.addAll(Hole.namesIn(value.asText()));
-            } else if (Hole.mayBeUndefined(Values.print(value))) {
+                scope.unset.addAll(MissingValue.namesIn(value.asText()));
+            } else if (MissingValue.mayBeUndefined(Values.print(value))) {
                 return unknown(value);
             }
             return truth(isUndefined(value) == name.equals("undefined"));
@@ -331,12 +331,12 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
             return (JsonNode) (texts.size() > 1 ? texts.remove() : texts.element());
         }
         String what = Values.print(argument(1));
-        if (!signature(name).equals("lookup/2") || Hole.isIn(what)) {
+        if (!signature(name).equals("lookup/2") || MissingValue.isIn(what)) {
             return unknown(arguments.toArray(JsonNode[]::new));
         }
         return switch (Task.shortName(Values.print(argument(0)))) {
             case "env" ->
-                scope.given(what).map(given -> text(Values.print(given))).orElseGet(() -> text(Hole.of(what)));
+                scope.given(what).map(given -> text(Values.print(given))).orElseGet(() -> text(MissingValue.of(what)));
             case "vars" -> scope.withoutOwn(() -> scope.get(what));
             case "template" ->
                 scope.source

@@ -1,7 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
             case "regexp", "regex", "insertafter", "insertbefore" -> {
                 // Nothing tells whether the file ends with a line feed.
                 String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1).text();
-                yield !Hole.isIn(text)
+                yield !MissingValue.isIn(text)
                         && PLAIN.matcher(text).matches()
                         && finding(text).test(last)
                                 == Pattern.compile(text).matcher(last).find();

@@ -5,7 +5,7 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.AgentText.Use;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.Remarks;
 import io.nonet.topology.internal.Remarks.Obstacle;
 import java.util.ArrayList;
@@ -328,6 +328,6 @@ final class Playbooks {
     }
 
     private static List<String> shown(List<AgentText> texts) {
-        return texts.stream().map(text -> Hole.shown(text.text())).toList();
+        return texts.stream().map(text -> MissingValue.shown(text.text())).toList();
     }
 }

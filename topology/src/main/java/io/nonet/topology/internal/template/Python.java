@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** How the values of Jinja are printed, compared and computed with. What Python would refuse is unknown. */
 final class Python {
-    /** The marks of a hole stay. */
+    /** The marks of a placeholder stay. */
     private static final Pattern NOT_ASCII = Pattern.compile("[^ -~\\u01C1-\\u01C3]");
 
     private Python() {}
@@ -116,7 +116,7 @@ final class Python {
         return left.isNumber() && right.isNumber() ? compute(sign, left, right) : unknown();
     }
 
-    /** It may have holes. */
+    /** It may have placeholders. */
     static boolean isText(JsonNode value) {
         return value.isTextual() && !(value instanceof Values.Loose);
     }

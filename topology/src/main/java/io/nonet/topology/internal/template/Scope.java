@@ -1,7 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -59,7 +59,7 @@ final class Scope {
     }
 
     JsonNode get(String name) {
-        return find(name).orElseGet(() -> Values.text(Hole.undefined(name)));
+        return find(name).orElseGet(() -> Values.text(MissingValue.undefined(name)));
     }
 
     Optional<JsonNode> find(String name) {
@@ -68,7 +68,7 @@ final class Scope {
             return Optional.of(known);
         }
         if (!reading.add(name)) {
-            return Optional.of(Values.text(Hole.of(name)));
+            return Optional.of(Values.text(MissingValue.of(name)));
         }
         try {
             return withoutOwn(() -> source.find(name, this)).map(value -> named(value, name));
@@ -99,13 +99,15 @@ final class Scope {
         own.put(name, given.getOrDefault(name, value));
     }
 
-    /** The user can fill a hole that has no name by setting the variable that has it. */
+    /** The user can fill a placeholder that has no name by setting the variable that has it. */
     private static JsonNode named(JsonNode value, String name) {
-        return Values.isUnknown(value) && Hole.namesIn(value.asText()).contains("")
+        return Values.isUnknown(value) && MissingValue.namesIn(value.asText()).contains("")
                 ? Values.text(
                         Values.isUndefined(value)
-                                ? Hole.undefined(name)
-                                : Hole.mayBeUndefined(value.asText()) ? Hole.doubtful(name) : Hole.of(name))
+                                ? MissingValue.undefined(name)
+                                : MissingValue.mayBeUndefined(value.asText())
+                                        ? MissingValue.doubtful(name)
+                                        : MissingValue.of(name))
                 : value;
     }
 

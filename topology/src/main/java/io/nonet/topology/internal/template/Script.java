@@ -2,7 +2,7 @@ package io.nonet.topology.internal.template;
 
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -171,10 +171,10 @@ final class Script {
             String value = written.startsWith("'") ? written : ShellWords.expand(written, scope);
             boolean isKnown = conditions.unknown().isEmpty()
                     && source.conditions().isEmpty()
-                    && !Hole.isIn(value)
+                    && !MissingValue.isIn(value)
                     && !value.matches(".*(`|\\$\\().*")
                     && assignment.group(3).matches("\\s*+([#;].*)?");
-            scope.assign(name, Values.text(isKnown ? value.replaceAll("^[\"']|[\"']$", "") : Hole.of(name)));
+            scope.assign(name, Values.text(isKnown ? value.replaceAll("^[\"']|[\"']$", "") : MissingValue.of(name)));
         }
     }
 
@@ -203,7 +203,9 @@ final class Script {
         }
         boolean appends = isRedirected && (">>".equals(target.group(1)) || target.group(2) != null);
         List<Line> filled = words.fill(body, scope);
-        if (appends && !conditions.isSkipped() && Hole.isAllOf(Line.join(filled).strip())) {
+        if (appends
+                && !conditions.isSkipped()
+                && MissingValue.isAllOf(Line.join(filled).strip())) {
             edits.add(new Edit(
                     file + ":" + lines.get(first).number(), Line.join(filled).strip(), path));
         } else if (!conditions.isSkipped()) {

@@ -4,7 +4,7 @@ import static io.nonet.topology.internal.template.Values.oneOrMany;
 import static io.nonet.topology.internal.template.Values.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,13 +16,13 @@ record SearchPath(Folder folder, TaskPlace place, String playbook) {
         return folder.find(name, folders(part));
     }
 
-    /** The file of this name. If it has holes, they are all files that it could name. */
+    /** The file of this name. If it has placeholders, they are all files that it could name. */
     List<String> candidates(String name, String part) {
-        if (!Hole.isIn(name)) {
+        if (!MissingValue.isIn(name)) {
             return find(name, part).stream().toList();
         }
-        String pattern = Pattern.quote(Hole.shown(Folder.name(name))).replaceAll("\\*++", "\\\\E[^/]*\\\\Q");
-        String below = Hole.isIn(Folder.of(name)) ? "" : Folder.of(name);
+        String pattern = Pattern.quote(MissingValue.shown(Folder.name(name))).replaceAll("\\*++", "\\\\E[^/]*\\\\Q");
+        String below = MissingValue.isIn(Folder.of(name)) ? "" : Folder.of(name);
         return folders(part)
                 .map(start -> folder.below(
                         Folder.resolveFolder(start, below), (below.equals(Folder.of(name)) ? "" : "(.*/)?") + pattern))

@@ -1,7 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ final class ShellConditions {
                 && !open.element().subject.isEmpty()) {
             String subject = open.element().subject.strip();
             branch(
-                    Hole.isIn(subject)
+                    MissingValue.isIn(subject)
                             ? Values.text(subject)
                             : Values.truth(Stream.of(pattern.group(1).split("\\|", -1))
                                     .map(one -> word(one.strip()).asText())
@@ -73,7 +73,7 @@ final class ShellConditions {
             block.isTaken = !block.wasTaken && Values.holds(condition).orElse(true);
             block.wasTaken |= Values.holds(condition).orElse(false);
             if (block.isTaken) {
-                block.unknown.addAll(Hole.namesIn(condition.asText()));
+                block.unknown.addAll(MissingValue.namesIn(condition.asText()));
             }
         }
     }

@@ -2,7 +2,7 @@ package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ final class ShellWords {
     private static final Pattern SUBSTITUTION =
             Pattern.compile("(?<![\\w/])s([/|@#,~])((?:(?!\\1).){1,200}+)\\1(.{0,300}?)\\1g?(?=[\"';\\s]|$)");
 
-    /** What {@code sed} replaces in any script. A hole stands for a replacement that is unknown, or is not always the same. */
+    /** What {@code sed} replaces in any script. A placeholder stands for a replacement that is unknown, or is not always the same. */
     private final Map<String, String> replaced = new HashMap<>();
 
     static String expand(String text, Scope scope) {
@@ -50,15 +50,15 @@ final class ShellWords {
         }
         String name = first(found, 1, 5, 6);
         if (name.isEmpty() || !first(found, 4).isEmpty()) {
-            return Hole.of("");
+            return MissingValue.of("");
         }
         Optional<JsonNode> value = scope.find(name);
         if (value.isEmpty() && first(found, 2).matches("[-=]") && !name.matches("\\d++")) {
             scope.unset.add(name);
             return expand(found.group(3).replace("\"", ""), scope);
         }
-        String text = value.map(Values::print).orElse(Hole.of(name));
-        return scope.allows(1 + text.length() / 100) ? text : Hole.of("");
+        String text = value.map(Values::print).orElse(MissingValue.of(name));
+        return scope.allows(1 + text.length() / 100) ? text : MissingValue.of("");
     }
 
     /** The first of these groups that has matched; empty if none has. */
@@ -86,14 +86,17 @@ final class ShellWords {
             if (word.matches("(?=.{6}|.*_)[A-Z][A-Z\\d_]*+|[A-Z]{2}[A-Za-z\\d]*+_\\w++")
                     || (word.matches("[A-Z]{2}[A-Z\\d]*+|[a-z]++_\\w++") && !value.equals(found.group(3)))
                     || (word.matches("[a-z]++_\\w++") && value.matches("\\d++|true|false|.*\\W.*"))) {
-                String hole = Hole.of(word);
-                replaced.merge(word, Hole.isIn(value) ? hole : value, (one, other) -> one.equals(other) ? one : hole);
+                String placeholder = MissingValue.of(word);
+                replaced.merge(
+                        word,
+                        MissingValue.isIn(value) ? placeholder : value,
+                        (one, other) -> one.equals(other) ? one : placeholder);
             } else {
                 String bare = word.replaceAll("[\\\\\"]", "");
                 areHarmless &= bare.matches("[A-Z]++(-[A-Z]++)++|\\d++(\\.\\d++){3}|\\$\\{?\\w++}?|\\{+[\\w .-]++}+")
                         || (OF_THE_SITE.matcher(bare).matches()
                                 && OF_THE_SITE.matcher(value).matches())
-                        || Hole.isAllOf(bare)
+                        || MissingValue.isAllOf(bare)
                         || MARKED.matcher(bare).matches();
             }
         }
@@ -112,7 +115,7 @@ final class ShellWords {
             String text = expand(line.text(), scope);
             // A command may go on in the next lines.
             int start = open > 0 ? 0 : text.strip().startsWith("$(") ? text.indexOf("$(") : -1;
-            filled.add(line.with(start < 0 ? words(text, scope) : open > 0 ? "" : Hole.of("")));
+            filled.add(line.with(start < 0 ? words(text, scope) : open > 0 ? "" : MissingValue.of("")));
             open += start < 0
                     ? 0
                     : text.chars().map(c -> c == '(' ? 1 : c == ')' ? -1 : 0).sum();
@@ -144,7 +147,7 @@ final class ShellWords {
     private String value(String word, Scope scope) {
         return Matcher.quoteReplacement(scope.find(word)
                 .map(Values::print)
-                .orElseGet(() -> replaced.getOrDefault(word, Hole.of(word)))
+                .orElseGet(() -> replaced.getOrDefault(word, MissingValue.of(word)))
                 .replace('\n', ' '));
     }
 }

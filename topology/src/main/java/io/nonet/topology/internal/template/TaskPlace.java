@@ -1,7 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.template.Roles.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +94,7 @@ record TaskPlace(
     TaskPlace included(JsonNode entry, Set<String> missing) {
         List<JsonNode> outer = conditions.subList(
                 0, conditions.size() - Values.oneOrMany(entry.path("when")).size());
-        return withConditions(missing.isEmpty() ? outer : joined(outer, List.of(Values.text(Hole.of(missing)))))
+        return withConditions(missing.isEmpty() ? outer : joined(outer, List.of(Values.text(MissingValue.of(missing)))))
                 .withParameters(entry.path("vars"));
     }
 

@@ -5,7 +5,7 @@ import static io.nonet.topology.internal.template.Values.print;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.template.Tag.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ final class Template {
         boolean hasHeader = language == Language.ANSIBLE && header.startsWith("#jinja2:");
         // Blanks before a line mean nothing to an agent.
         if (hasHeader && !header.matches("#jinja2:(\\s*+(lstrip|trim)_blocks\\s*+:\\s*+(True|False)\\s*+,?)*+\\s*+")) {
-            return List.of(lines.get(0).with(Hole.of("")));
+            return List.of(lines.get(0).with(MissingValue.of("")));
         }
         Language syntax = hasHeader && header.matches(".*trim_blocks\\s*+:\\s*+False.*") ? Language.JINJA : language;
         return new Template(lines.subList(hasHeader ? 1 : 0, lines.size()), language, syntax, scope).filled();
@@ -66,7 +66,7 @@ final class Template {
                 .distinct()
                 .toList();
         if (!conditions.isEmpty()) {
-            return Values.text(conditions.stream().map(Hole::doubtful).collect(Collectors.joining()));
+            return Values.text(conditions.stream().map(MissingValue::doubtful).collect(Collectors.joining()));
         }
         // Ansible gives the result at least the line feeds with which the template ends.
         String text = Line.join(lines);
@@ -106,7 +106,7 @@ final class Template {
         }
         Scope inner = scope.reading(
                 (name, any) -> Optional.ofNullable(arguments.get(1).get(name))
-                        .map(value -> Values.isUnknown(value) ? Values.text(Hole.of(name)) : value));
+                        .map(value -> Values.isUnknown(value) ? Values.text(MissingValue.of(name)) : value));
         return scope.source
                 .template(print(arguments.get(0)))
                 .map(template -> text(template, Language.TERRAFORM, inner))
@@ -166,18 +166,18 @@ final class Template {
         for (int at = from; at < to; at++) {
             Tag tag = tags.get(at);
             if (!isAllowed || !scope.allows(1 + tag.code().length() / 100)) {
-                output.value("\n" + Hole.of("") + "\n", tag, conditions);
+                output.value("\n" + MissingValue.of("") + "\n", tag, conditions);
                 break;
             }
             List<Integer> parts = tag.opens() ? parts(at, to) : List.of(at);
             // The tools refuse a block that does not end.
             if (parts.get(parts.size() - 1) == tags.size()) {
-                output.value("\n" + Hole.of("") + "\n", tag, conditions);
+                output.value("\n" + MissingValue.of("") + "\n", tag, conditions);
             }
             switch (tag.kind()) {
                 case TEXT -> output.text(tag, conditions);
                 case VALUE, NAME -> value(tag, conditions);
-                case UNKNOWN -> output.value("\n" + Hole.of("") + "\n", tag, conditions);
+                case UNKNOWN -> output.value("\n" + MissingValue.of("") + "\n", tag, conditions);
                 case IF -> choose(parts, conditions);
                 case FOR -> loop(parts, conditions);
                 case INCLUDE -> include(tag, conditions);
@@ -217,7 +217,7 @@ final class Template {
         } else {
             text = Python.str(value);
         }
-        output.value(scope.allows(text.length() / 100) ? text : Hole.of(""), tag, conditions);
+        output.value(scope.allows(text.length() / 100) ? text : MissingValue.of(""), tag, conditions);
     }
 
     private void choose(List<Integer> parts, Set<String> outer) {
@@ -228,11 +228,11 @@ final class Template {
                     ? Values.truth(true)
                     : Expression.condition(branch.code(), language, scope);
             Optional<Boolean> holds = Values.holds(condition);
-            if (holds.isEmpty() && becomesHole(parts, condition, outer)) {
+            if (holds.isEmpty() && becomesMissingValue(parts, condition, outer)) {
                 return;
             }
             if (holds.isEmpty()) {
-                conditions.addAll(Hole.namesIn(Values.unknown(condition).asText()));
+                conditions.addAll(MissingValue.namesIn(Values.unknown(condition).asText()));
             }
             if (holds.orElse(true)) {
                 run(parts.get(i) + 1, parts.get(i + 1), Set.copyOf(conditions));
@@ -243,8 +243,8 @@ final class Template {
         }
     }
 
-    /** Prints one hole for a block that is part of a value, whose branches cannot stand side by side. */
-    private boolean becomesHole(List<Integer> parts, JsonNode cause, Set<String> conditions) {
+    /** Prints one placeholder for a block that is part of a value, whose branches cannot stand side by side. */
+    private boolean becomesMissingValue(List<Integer> parts, JsonNode cause, Set<String> conditions) {
         Tag first = tags.get(Math.min(parts.get(0) + 1, tags.size() - 1));
         boolean beginsWithComma =
                 first.kind() == Kind.TEXT && first.code().stripLeading().startsWith(",");
@@ -260,7 +260,7 @@ final class Template {
         Matcher loop = LOOP.matcher(code);
         boolean isUsual = loop.matches();
         JsonNode all = isUsual ? compute(loop.group(3)) : Values.unknown(compute(code));
-        if (!all.isContainerNode() && becomesHole(parts, all, outer)) {
+        if (!all.isContainerNode() && becomesMissingValue(parts, all, outer)) {
             return;
         }
         Map<String, JsonNode> before = new HashMap<>(scope.own);
@@ -287,7 +287,8 @@ final class Template {
             }
             Set<String> own = new HashSet<>(outer);
             if (Values.holds(rounds.get(i).isThere).isEmpty()) {
-                own.addAll(Hole.namesIn(Values.unknown(rounds.get(i).isThere).asText()));
+                own.addAll(MissingValue.namesIn(
+                        Values.unknown(rounds.get(i).isThere).asText()));
             }
             conditions.addAll(own);
             run(parts.get(0) + 1, parts.get(1), own);
@@ -306,8 +307,8 @@ final class Template {
         tags.stream()
                 .skip(end)
                 .filter(tag -> tag.kind() == Kind.SET && scope.allows(1))
-                .forEach(
-                        tag -> variables.put(tag.code().replaceFirst("(?s)\\W.*", ""), Values.text(Hole.doubtful(""))));
+                .forEach(tag -> variables.put(
+                        tag.code().replaceFirst("(?s)\\W.*", ""), Values.text(MissingValue.doubtful(""))));
         return variables;
     }
 
@@ -316,7 +317,8 @@ final class Template {
 
     private static JsonNode position(int index, int length) {
         ObjectNode position = Values.map();
-        List.of("previtem", "nextitem", "depth", "depth0").forEach(name -> position.put(name, Hole.doubtful("")));
+        List.of("previtem", "nextitem", "depth", "depth0")
+                .forEach(name -> position.put(name, MissingValue.doubtful("")));
         return position.put("index", index + 1)
                 .put("revindex0", length - index - 1)
                 .put("index0", index)
@@ -372,7 +374,9 @@ final class Template {
             String name = target.strip().replaceFirst("(?s)\\W.*", "");
             scope.own.put(
                     name,
-                    isKnown && name.equals(sides[0].strip()) ? compute(sides[1]) : Values.text(Hole.of(conditions)));
+                    isKnown && name.equals(sides[0].strip())
+                            ? compute(sides[1])
+                            : Values.text(MissingValue.of(conditions)));
         }
     }
 

@@ -3,7 +3,7 @@ package io.nonet.topology.internal.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.HclText;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,8 @@ final class TerraformCalls {
             // The user knows the template's name for it.
             boolean isText = value.asText().contains("\n");
             values.set(
-                    entry.getKey(), Values.isUnknown(value) && !isText ? Values.text(Hole.of(entry.getKey())) : value);
+                    entry.getKey(),
+                    Values.isUnknown(value) && !isText ? Values.text(MissingValue.of(entry.getKey())) : value);
         });
         return values;
     }
@@ -117,7 +118,7 @@ final class TerraformCalls {
             if (parts.length == 2 && parts[0].equals("local")) {
                 return Optional.ofNullable(locals.get(parts[1])).map(code -> compute(code, scope));
             }
-            return parts.length == 1 ? Optional.of(Values.text(Hole.of(name))) : Optional.empty();
+            return parts.length == 1 ? Optional.of(Values.text(MissingValue.of(name))) : Optional.empty();
         };
     }
 

@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.HclText;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -193,7 +193,7 @@ final class TerraformValues {
         JsonNode first = arguments.get(0);
         JsonNode last = arguments.get(arguments.size() - 1);
         if (name.equals("jsonencode") && arguments.size() == 1) {
-            return first.isTextual() && Hole.isAllOf(first.asText())
+            return first.isTextual() && MissingValue.isAllOf(first.asText())
                     ? null
                     : text(Values.escaped(json(first), OF_HTML));
         }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The values of templates are JSON. One that is unknown is a text with a {@link Hole}, so whatever is made of it has the hole, too. */
+/** The values of templates are JSON. One that is unknown is a text with a {@link MissingValue}, so whatever is made of it has the placeholder, too. */
 final class Values {
     /** In a list of hosts, any number of further ones. */
-    static final JsonNode OTHER_HOSTS = text(Hole.of("inventory_file"));
+    static final JsonNode OTHER_HOSTS = text(MissingValue.of("inventory_file"));
 
     private Values() {}
 
@@ -66,19 +66,22 @@ final class Values {
     static JsonNode unknown(JsonNode... causes) {
         Set<String> names = new LinkedHashSet<>();
         for (JsonNode cause : causes) {
-            names.addAll(Hole.namesIn(print(cause)));
+            names.addAll(MissingValue.namesIn(print(cause)));
         }
-        boolean mayBeUndefined = Stream.of(causes).anyMatch(cause -> Hole.mayBeUndefined(print(cause)));
-        return text(mayBeUndefined ? names.stream().map(Hole::doubtful).collect(Collectors.joining()) : Hole.of(names));
+        boolean mayBeUndefined = Stream.of(causes).anyMatch(cause -> MissingValue.mayBeUndefined(print(cause)));
+        return text(
+                mayBeUndefined
+                        ? names.stream().map(MissingValue::doubtful).collect(Collectors.joining())
+                        : MissingValue.of(names));
     }
 
     /** A list or a map is known even if an element is not. */
     static boolean isUnknown(JsonNode value) {
-        return value.isTextual() && Hole.isIn(value.asText());
+        return value.isTextual() && MissingValue.isIn(value.asText());
     }
 
     static boolean isUndefined(JsonNode value) {
-        return value.isTextual() && Hole.isUndefined(value.asText());
+        return value.isTextual() && MissingValue.isUndefined(value.asText());
     }
 
     /** In Jinja and in a shell. Empty if it is unknown. */
@@ -124,7 +127,7 @@ final class Values {
         private static final long serialVersionUID = 1;
 
         Failed() {
-            super(Hole.of(""));
+            super(MissingValue.of(""));
         }
     }
 

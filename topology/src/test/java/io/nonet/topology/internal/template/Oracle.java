@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -89,7 +89,8 @@ final class Oracle {
 
     /** Empty unless all of it is known. */
     static Optional<String> known(List<Line> lines) {
-        boolean isKnown = lines.stream().allMatch(line -> line.conditions().isEmpty() && !Hole.isIn(line.text()));
+        boolean isKnown =
+                lines.stream().allMatch(line -> line.conditions().isEmpty() && !MissingValue.isIn(line.text()));
         return isKnown ? Optional.of(Line.join(lines)) : Optional.empty();
     }
 

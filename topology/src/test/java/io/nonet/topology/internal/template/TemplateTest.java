@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Hole;
+import io.nonet.topology.internal.MissingValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,8 +67,8 @@ class TemplateTest {
             TERRAFORM ¦ %{ for i, h in hosts ~} ${i}${h}%{ endfor } ${join("-", hosts)} ¦ 0a1b a-b
             TERRAFORM ¦ %{ if !is_on || three > 3 }x%{ else }y%{ endif } ${file("/etc/passwd")} ¦ y *
             """)
-    void computesWhatIsKnownAndLeavesAHoleForTheRest(Language language, String template, String filled) {
-        assertThat(Hole.shown(Line.join(fill(template, language)))).isEqualTo(filled);
+    void computesWhatIsKnownAndMarksTheRestAsMissing(Language language, String template, String filled) {
+        assertThat(MissingValue.shown(Line.join(fill(template, language)))).isEqualTo(filled);
     }
 
     @Test
@@ -85,13 +85,14 @@ class TemplateTest {
 
     @Test
     @Timeout(20)
-    void endlessWorkBecomesAHole() {
+    void endlessWorkBecomesAMissingValue() {
         String loops = "{% for h in hosts %}".repeat(40) + "x" + "{% endfor %}".repeat(40);
         String doubling = "{% set s = role %}" + "{% set s = s ~ s %}".repeat(60) + "{{ s }}";
 
         for (String template :
                 List.of(loops, doubling, "{{ " + "(".repeat(1500) + "1 }}", "{% if is_on %}".repeat(5000))) {
-            assertThat(Hole.isIn(Line.join(fill(template, Language.JINJA)))).isTrue();
+            assertThat(MissingValue.isIn(Line.join(fill(template, Language.JINJA))))
+                    .isTrue();
         }
     }
 
@@ -152,7 +153,7 @@ class TemplateTest {
                 clusters +=
                         Topology.builder().like("ours", files).build().like().isPresent() ? 1 : 0;
             } catch (TopologyException e) {
-                assertThat(Hole.isIn(e.getMessage())).as(e.getMessage()).isFalse();
+                assertThat(MissingValue.isIn(e.getMessage())).as(e.getMessage()).isFalse();
             }
         }
         assertThat(clusters).isPositive();

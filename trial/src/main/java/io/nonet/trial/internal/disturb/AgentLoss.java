@@ -3,7 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.chaos.Fault;
 
 /** Kills one agent, which must not touch any task. Several can share a round: see {@link LostAgents}. */
-public interface AgentLoss extends Disturber {
+public interface AgentLoss extends DisturbanceAction {
     /**
      * An agent to kill.
      *
@@ -11,11 +11,11 @@ public interface AgentLoss extends Disturber {
      */
     record Victim(Fault fault, Runnable untilCoped) {}
 
-    Victim pick(Stage stage);
+    Victim pick(RoundContext context);
 
     @Override
-    default void run(Stage stage) {
-        Victim victim = pick(stage);
-        stage.faults.withClusterFault(victim.fault(), victim.untilCoped());
+    default void run(RoundContext context) {
+        Victim victim = pick(context);
+        context.faults.withClusterFault(victim.fault(), victim.untilCoped());
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Gives a group a defect, and tells in which of its new instances that has shown. */
 final class Breakage {
-    private final Stage stage;
+    private final RoundContext context;
     private final TrialJob job;
     private final Group group;
     private final Defect defect;
@@ -33,8 +33,8 @@ final class Breakage {
     /** One run of an instance's main task. */
     private record Life(String allocation, int restarts) {}
 
-    Breakage(Stage stage, TrialJob job, Group group, Defect defect) {
-        this.stage = stage;
+    Breakage(RoundContext context, TrialJob job, Group group, Defect defect) {
+        this.context = context;
         this.job = job;
         this.group = group;
         this.defect = defect;
@@ -43,7 +43,7 @@ final class Breakage {
     JobSpec applyTo(JobSpec spec) {
         return switch (defect) {
             case NEVER_STARTS -> BrokenVersions.unstartable(spec, group.block());
-            case NEVER_PASSES -> BrokenVersions.deaf(stage.cluster, spec, group.block());
+            case NEVER_PASSES -> BrokenVersions.deaf(context.cluster, spec, group.block());
             case DIES -> BrokenVersions.marked(spec, group.block());
         };
     }
@@ -60,7 +60,7 @@ final class Breakage {
                     case DIES -> killIfDue(group.withTasks(health)) && has(allocation, mainTask(), EventType.EXIT);
                 };
         if (shows && shown.add(allocation.id()) && shown.size() == 1) {
-            stage.notes.tookEffect(Phrases.name(allocation) + " had " + defect.version());
+            context.notes.tookEffect(Phrases.name(allocation) + " had " + defect.version());
         }
     }
 
@@ -79,9 +79,10 @@ final class Breakage {
         if (task != null && health.isHealthy()) {
             Life life = new Life(id, task.restarts());
             long since = healthySince.computeIfAbsent(
-                    life, any -> stage.cluster.timeline().nanos());
-            if (!killed.contains(life) && stage.cluster.timeline().since(since).compareTo(BadRelease.LIFETIME) >= 0) {
-                stage.story.step(
+                    life, any -> context.cluster.timeline().nanos());
+            if (!killed.contains(life)
+                    && context.cluster.timeline().since(since).compareTo(BadRelease.LIFETIME) >= 0) {
+                context.story.step(
                         "kill task " + mainTask() + " of " + Phrases.name(health.allocation()),
                         () -> job.running.nomad().allocations().signal(id, mainTask(), "SIGKILL"));
                 killed.add(life);

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  *
  * @param how such as {@link BrokenDependency#cut}
  */
-record BrokenDependencies(Consumer<Stage> how) implements Disturber {
+record BrokenDependencies(Consumer<RoundContext> how) implements DisturbanceAction {
     @Override
     public Impact impact() {
         return Impact.of(Kind.OUTAGE);
@@ -22,7 +22,7 @@ record BrokenDependencies(Consumer<Stage> how) implements Disturber {
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(
+        return DisturbanceAction.unlessAny(
                 groups,
                 group -> Dependency.candidates(group, groups).findAny().isPresent(),
                 "no other group has a service that a group could call");
@@ -39,7 +39,7 @@ record BrokenDependencies(Consumer<Stage> how) implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        how.accept(stage);
+    public void run(RoundContext context) {
+        how.accept(context);
     }
 }

@@ -8,9 +8,9 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.TaskOrder;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.observe.Dependency;
+import io.nonet.trial.internal.round.JobObservation.BrokenCalls;
+import io.nonet.trial.internal.round.JobObservation.MissedCalls;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.BrokenCalls;
-import io.nonet.trial.internal.round.Sighting.MissedCalls;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,35 +25,35 @@ final class BrokenDependency {
 
     private static final Duration SHORTEST_FAULT = Duration.ofSeconds(10);
 
-    private final Stage stage;
+    private final RoundContext context;
     private final Dependency dependency;
     private final Effect effect;
     private final String state;
 
     /** @param state such as {@code cut off} */
-    private BrokenDependency(Stage stage, Dependency dependency, Effect effect, String state) {
-        this.stage = stage;
+    private BrokenDependency(RoundContext context, Dependency dependency, Effect effect, String state) {
+        this.context = context;
         this.dependency = dependency;
         this.effect = effect;
         this.state = state;
     }
 
     /** An answer takes a third longer than Nonet's clients wait. */
-    static void slow(Stage stage) {
+    static void slow(RoundContext context) {
         Duration delay = Collections.min(List.of(
                 LONGEST_DELAY,
-                Duration.ofMillis(Math.max(100, stage.limits.requestTimeout().toMillis() * 2 / 3))));
-        each(stage, new Effect.Latency(delay, Duration.ZERO), "slower by " + Phrases.seconds(delay.multipliedBy(2)));
+                Duration.ofMillis(Math.max(100, context.limits.requestTimeout().toMillis() * 2 / 3))));
+        each(context, new Effect.Latency(delay, Duration.ZERO), "slower by " + Phrases.seconds(delay.multipliedBy(2)));
     }
 
-    static void cut(Stage stage) {
-        each(stage, new Effect.Drop(), "cut off");
+    static void cut(RoundContext context) {
+        each(context, new Effect.Drop(), "cut off");
     }
 
-    private static void each(Stage stage, Effect effect, String state) {
+    private static void each(RoundContext context, Effect effect, String state) {
         boolean isBack = true;
-        for (Dependency dependency : stage.setup.chosenDependencies()) {
-            BrokenDependency broken = new BrokenDependency(stage, dependency, effect, state);
+        for (Dependency dependency : context.setup.chosenDependencies()) {
+            BrokenDependency broken = new BrokenDependency(context, dependency, effect, state);
             if (!dependency.wasSeen()) {
                 broken.notShown("it was never called. Send a request that needs it, with --request or --check");
             } else if (isBack) {
@@ -62,28 +62,28 @@ final class BrokenDependency {
                 broken.notShown("the jobs had not recovered from the one before");
             }
         }
-        if (stage.notes.evidence().isEmpty()) {
-            stage.jobs.all.stream()
-                    .filter(job -> stage.notes.sightings(job).isEmpty())
-                    .forEach(job -> stage.notes.notShown(job, "no call was " + state));
+        if (context.notes.evidence().isEmpty()) {
+            context.jobs.all.stream()
+                    .filter(job -> context.notes.observations(job).isEmpty())
+                    .forEach(job -> context.notes.notShown(job, "no call was " + state));
         }
     }
 
     /** Returns whether the jobs work again. */
     private boolean run() {
-        List<Caller> callers = dependency.withTheirCallers(stage.setup.dependencies()).stream()
-                .map(group -> new Caller(stage, group))
+        List<Caller> callers = dependency.withTheirCallers(context.setup.dependencies()).stream()
+                .map(group -> new Caller(context, group))
                 .toList();
         Duration time = callers.stream()
                 .map(Caller::toRestart)
                 .reduce(
                         Collections.max(List.of(
-                                SHORTEST_FAULT, stage.limits.requestTimeout().multipliedBy(3))),
+                                SHORTEST_FAULT, context.limits.requestTimeout().multipliedBy(3))),
                         BinaryOperator.maxBy(Comparator.naturalOrder()));
-        long injectedBefore = stage.faults.injectedAt();
+        long injectedBefore = context.faults.injectedAt();
         Injection injection;
         try {
-            injection = stage.faults.during(
+            injection = context.faults.during(
                     new ServiceFault(
                             TaskOrder.GROUP + dependency.caller().job() + "/"
                                     + dependency.caller().name(),
@@ -91,18 +91,18 @@ final class BrokenDependency {
                             effect,
                             true,
                             true),
-                    () -> stage.waits.hold(
+                    () -> context.waits.hold(
                             dependency.service() + " was " + state + " for " + time.toSeconds() + " s", time));
         } catch (FaultException e) {
-            if (stage.faults.injectedAt() != injectedBefore) {
+            if (context.faults.injectedAt() != injectedBefore) {
                 throw e;
             }
             // Nothing was changed, as for a service that speaks only UDP. The other dependencies can still be tried.
             notShown(Story.reason(e).replaceFirst("\\.$", ""));
             return true;
         }
-        boolean isBack =
-                stage.comeback.awaitBack().isEmpty() && stage.notes.failing().isEmpty();
+        boolean isBack = context.recovery.awaitBack().isEmpty()
+                && context.notes.failing().isEmpty();
         try {
             injection.requireMetTraffic();
             record(callers, isBack);
@@ -121,14 +121,14 @@ final class BrokenDependency {
                         ? Optional.of(delay.latency().multipliedBy(2))
                         : Optional.empty(),
                 callers.stream().map(Caller::conduct).toList(),
-                stage.faults.checkErrors().stream().findFirst(),
+                context.faults.checkErrors().stream().findFirst(),
                 isBack);
-        callers.forEach(caller -> stage.notes.saw(caller.job, calls));
+        callers.forEach(caller -> context.notes.saw(caller.job, calls));
     }
 
     private void notShown(String why) {
-        stage.notes.saw(
-                stage.jobs.of(dependency.caller()),
+        context.notes.saw(
+                context.jobs.of(dependency.caller()),
                 new MissedCalls(dependency.caller().name(), dependency.service(), why));
     }
 }

@@ -10,8 +10,8 @@ import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
 import io.nonet.trial.internal.round.Phase;
-import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -37,7 +37,7 @@ final class BrokenDeployment {
         WITHOUT_ROOM
     }
 
-    private final Stage stage;
+    private final RoundContext context;
     private final TrialJob job;
     private final Group group;
     private final Defect defect;
@@ -54,47 +54,47 @@ final class BrokenDeployment {
     private Optional<Duration> endedAfter = Optional.empty();
 
     /** Submits it. */
-    BrokenDeployment(Stage stage, Group group, Defect defect) {
-        this.stage = stage;
-        this.job = stage.jobs.of(group);
+    BrokenDeployment(RoundContext context, Group group, Defect defect) {
+        this.context = context;
+        this.job = context.jobs.of(group);
         this.group = group;
         this.defect = defect;
-        this.breakage = new Breakage(stage, job, group, defect);
+        this.breakage = new Breakage(context, job, group, defect);
         this.good = JobUpdate.asItRuns(job);
         this.old = job.running.running().stream()
                 .filter(group::has)
                 .map(Allocation::id)
                 .collect(Collectors.toSet());
         JobSpec broken = breakage.applyTo(good);
-        this.canaries = new Canaries(stage, job);
+        this.canaries = new Canaries(context, job);
         this.begin = now();
-        stage.notes.begins(job, new Phase("while the broken version was out", begin));
-        this.update = JobUpdate.submit(stage, job, broken, "a broken version");
+        context.notes.begins(job, new Phase("while the broken version was out", begin));
+        this.update = JobUpdate.submit(context, job, broken, "a broken version");
     }
 
     void run() {
-        Optional<String> open = stage.waits.until(
+        Optional<String> open = context.waits.until(
                 "it is certain what Nomad does with " + defect.version(),
                 update.limitOfOne().multipliedBy(update.turns()).plus(BadRelease.LIFETIME),
                 TO_SHOW,
                 () -> look() == State.OPEN ? Optional.of(progress()) : Optional.empty());
-        Duration hold = Collections.max(
-                List.of(stage.limits.hold(), lost == old.size() ? group.timeToGiveUp(stage.limits) : Duration.ZERO));
+        Duration hold = Collections.max(List.of(
+                context.limits.hold(), lost == old.size() ? group.timeToGiveUp(context.limits) : Duration.ZERO));
         if (state == State.BLOCKED && !hold.isZero()) {
-            stage.waits.until(
+            context.waits.until(
                     "Nomad gives the broken version up",
                     hold,
                     () -> look() == State.GIVEN_UP ? Optional.empty() : Optional.of(progress()));
         }
         update.deployment().ifPresent(canaries::count);
-        stage.notes.begins(job, new Phase("on the way back", now()));
+        context.notes.begins(job, new Phase("on the way back", now()));
         if (state == State.WITHOUT_ROOM) {
-            update.lackOfRoom().ifPresent(words -> stage.notes.waitedInVain(job, new UnfinishedUpdate(words, false)));
+            update.lackOfRoom().ifPresent(words -> context.notes.waitedInVain(job, new UnfinishedUpdate(words, false)));
         } else if (open.isPresent() || !breakage.hasShown()) {
-            stage.notes.notShown(
+            context.notes.notShown(
                     job, "the defect of " + defect.version() + " did not show in " + group + ": " + progress());
         } else {
-            stage.notes.saw(job, end());
+            context.notes.saw(job, end());
         }
         goBack();
     }
@@ -122,7 +122,7 @@ final class BrokenDeployment {
         boolean isRolledOut =
                 (deployment.isEmpty() || job.deploymentMayHang()) ? lost == old.size() : status.equals("successful");
         if (endedAfter.isEmpty() && (isRolledOut || status.equals("failed"))) {
-            endedAfter = Optional.of(stage.cluster.timeline().since(begin));
+            endedAfter = Optional.of(context.cluster.timeline().since(begin));
         }
         if (status.equals("failed")) {
             state = State.GIVEN_UP;
@@ -143,7 +143,7 @@ final class BrokenDeployment {
 
     /** Ends a deployment that still runs. */
     private BadRelease end() {
-        Duration waited = stage.cluster.timeline().since(begin);
+        Duration waited = context.cluster.timeline().since(begin);
         boolean isCutShort = endedAfter.isEmpty() && failDeployment();
         Duration after =
                 isCutShort ? Collections.max(List.of(waited, group.deploymentDeadline())) : endedAfter.orElse(waited);
@@ -162,7 +162,7 @@ final class BrokenDeployment {
     /** Returns false if Nomad has just done so itself. */
     private boolean failDeployment() {
         String id = update.deployment().orElseThrow().id();
-        return stage.story.step("fail the deployment, as its deadline would", () -> {
+        return context.story.step("fail the deployment, as its deadline would", () -> {
             try {
                 job.running.nomad().deployments().fail(id);
                 return true;
@@ -176,20 +176,21 @@ final class BrokenDeployment {
     }
 
     private boolean hasNewerVersion() {
-        return new JobUpdate(stage, job).version > update.version;
+        return new JobUpdate(context, job).version > update.version;
     }
 
     /** Submits the old version as an operator would, unless Nomad has. */
     private void goBack() {
-        JobUpdate back =
-                hasNewerVersion() ? new JobUpdate(stage, job) : JobUpdate.submit(stage, job, good, "the old version");
+        JobUpdate back = hasNewerVersion()
+                ? new JobUpdate(context, job)
+                : JobUpdate.submit(context, job, good, "the old version");
         back.awaitEnd().ifPresent(words -> {
-            stage.notes.waitedInVain(job, new UnfinishedUpdate("The old version did not come back. " + words, false));
-            stage.notes.givesUp();
+            context.notes.waitedInVain(job, new UnfinishedUpdate("The old version did not come back. " + words, false));
+            context.notes.givesUp();
         });
     }
 
     private long now() {
-        return stage.cluster.timeline().nanos();
+        return context.cluster.timeline().nanos();
     }
 }

@@ -2,23 +2,26 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.BadRelease.Defect;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Optional;
 
 /** Deploys a version in which one group has a defect, for one group after the other. */
-record BrokenRelease(Defect defect) implements Disturber {
+record BrokenRelease(Defect defect) implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(defect == Defect.DIES ? Kind.CRASH : Kind.GRACEFUL, Trait.UPDATES, Trait.BREAKS_RELEASE);
+        return Impact.of(
+                defect == Defect.DIES ? Kind.CRASH : Kind.GRACEFUL,
+                DisturbanceEffect.UPDATES,
+                DisturbanceEffect.BREAKS_RELEASE);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(groups, this::canHaveIt, "no group has a service");
+        return DisturbanceAction.unlessAny(groups, this::canHaveIt, "no group has a service");
     }
 
     private boolean canHaveIt(Group group) {
@@ -31,10 +34,10 @@ record BrokenRelease(Defect defect) implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        stage.victims.aimAt(this::canHaveIt).stream().findFirst().ifPresent(group -> {
-            stage.victims.hits(group);
-            new BrokenDeployment(stage, group, defect).run();
+    public void run(RoundContext context) {
+        context.victims.aimAt(this::canHaveIt).stream().findFirst().ifPresent(group -> {
+            context.victims.hits(group);
+            new BrokenDeployment(context, group, defect).run();
         });
     }
 }

@@ -3,8 +3,8 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.Conduct;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.Sighting.Conduct;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -16,15 +16,15 @@ final class Caller {
     final TrialJob job;
 
     private final Group group;
-    private final Stage stage;
+    private final RoundContext context;
     private final List<Answered> usual;
     private final Set<String> processesBefore;
 
-    Caller(Stage stage, Group group) {
-        this.stage = stage;
+    Caller(RoundContext context, Group group) {
+        this.context = context;
         this.group = group;
-        this.job = stage.jobs.of(group);
-        this.usual = requests(stage.cluster.timeline().nanos() - Requests.LONG_ENOUGH.toNanos());
+        this.job = context.jobs.of(group);
+        this.usual = requests(context.cluster.timeline().nanos() - Requests.LONG_ENOUGH.toNanos());
         this.processesBefore = processes();
     }
 
@@ -63,13 +63,13 @@ final class Caller {
     }
 
     private List<Answered> during() {
-        return requests(stage.faults.provedAt()).stream()
-                .filter(request -> request.startNanos() + request.latency().toNanos() < stage.faults.heldUntil())
+        return requests(context.faults.provedAt()).stream()
+                .filter(request -> request.startNanos() + request.latency().toNanos() < context.faults.heldUntil())
                 .toList();
     }
 
     private List<Answered> requests(long since) {
-        return stage.setup.requestsSince(since).stream()
+        return context.setup.requestsSince(since).stream()
                 .filter(some -> some.probe().reaches(group) && some.probe().isRequest())
                 .flatMap(some -> some.all().stream())
                 .toList();

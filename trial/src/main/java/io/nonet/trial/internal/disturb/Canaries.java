@@ -4,8 +4,8 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.CanaryRequests;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Sighting.CanaryRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 
 /** Counts the requests that the canaries of one deployment get before their promotion. Make it before the job is submitted. */
 final class Canaries {
-    private final Stage stage;
+    private final RoundContext context;
     private final TrialJob job;
     private final Map<String, Long> before;
     private boolean isCounted;
 
-    Canaries(Stage stage, TrialJob job) {
-        this.stage = stage;
+    Canaries(RoundContext context, TrialJob job) {
+        this.context = context;
         this.job = job;
-        this.before = stage.setup.clients().requestsByAddress();
+        this.before = context.setup.clients().requestsByAddress();
     }
 
     /** Counts once they are promoted. Returns whether this is the first look that shows it. */
@@ -38,12 +38,12 @@ final class Canaries {
         if (isCounted) {
             return;
         }
-        Map<String, Long> now = stage.setup.clients().requestsByAddress();
+        Map<String, Long> now = context.setup.clients().requestsByAddress();
         for (Group group : job.groups) {
             List<String> canaries = Optional.ofNullable(deployment.groups().get(group.name()))
                     .map(Deployment.Group::placedCanaries)
                     .orElse(List.of());
-            List<ServiceProbe> probes = stage.setup.clients().probes().stream()
+            List<ServiceProbe> probes = context.setup.clients().probes().stream()
                     .filter(probe -> probe.reaches(group))
                     .toList();
             if (!canaries.isEmpty() && !probes.isEmpty()) {
@@ -64,12 +64,12 @@ final class Canaries {
     private Stream<String> addresses(String allocation) {
         var allocations = job.running.nomad().allocations();
         return allocations.read(allocation).stream().flatMap(found -> allocations.ports(allocation).values().stream()
-                .map(port -> stage.cluster.machine(found.nodeName()).address() + ":" + port));
+                .map(port -> context.cluster.machine(found.nodeName()).address() + ":" + port));
     }
 
     private void note(Group group, int canaries, List<ServiceProbe> probes, long requests) {
         Optional<Balancer> through =
                 probes.stream().flatMap(probe -> probe.through().stream()).findFirst();
-        stage.notes.saw(job, new CanaryRequests(group.name(), canaries, requests, through));
+        context.notes.saw(job, new CanaryRequests(group.name(), canaries, requests, through));
     }
 }

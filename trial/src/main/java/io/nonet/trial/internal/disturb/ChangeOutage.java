@@ -16,11 +16,11 @@ import java.util.function.ToIntFunction;
  *
  * @param usual for each probe, without the change
  */
-record ChangeOutage(Stage stage, Map<ServiceProbe, FailingTime> usual) {
+record ChangeOutage(RoundContext context, Map<ServiceProbe, FailingTime> usual) {
     /** For each probe, since the round began. */
-    static Map<ServiceProbe, FailingTime> soFar(Stage stage) {
+    static Map<ServiceProbe, FailingTime> soFar(RoundContext context) {
         Map<ServiceProbe, FailingTime> times = new LinkedHashMap<>();
-        for (Requests requests : stage.setup.requestsSince(stage.begin)) {
+        for (Requests requests : context.setup.requestsSince(context.begin)) {
             times.put(requests.probe(), FailingTime.of(requests));
         }
         return times;
@@ -38,7 +38,7 @@ record ChangeOutage(Stage stage, Map<ServiceProbe, FailingTime> usual) {
 
     /** Words if requests have failed for longer than the user accepts. */
     Optional<String> whyTooLong() {
-        return worst(soFar(stage), stage.limits.acceptableOutage()).map(found -> {
+        return worst(soFar(context), context.limits.acceptableOutage()).map(found -> {
             FailingTime time = found.getValue();
             FailingTime before = usualOf(found.getKey());
             return "Requests to service %s fail for %s with the change (%d of %d), and %s without it; --max-outage is %s.%s"
@@ -48,8 +48,8 @@ record ChangeOutage(Stage stage, Map<ServiceProbe, FailingTime> usual) {
                             time.failed(),
                             time.all(),
                             before.failed() == 0 ? "never" : "for " + Phrases.seconds(before.total()),
-                            Phrases.seconds(stage.limits.acceptableOutage()),
-                            stage.setup.requestsSince(stage.begin).stream()
+                            Phrases.seconds(context.limits.acceptableOutage()),
+                            context.setup.requestsSince(context.begin).stream()
                                     .filter(some -> some.probe().equals(found.getKey()))
                                     .flatMap(some -> some.failed().stream())
                                     .reduce((earlier, later) -> later)
@@ -60,13 +60,13 @@ record ChangeOutage(Stage stage, Map<ServiceProbe, FailingTime> usual) {
 
     /** When such an outage began, on the timeline. */
     Optional<Long> begin() {
-        return worst(soFar(stage), stage.limits.acceptableOutage())
+        return worst(soFar(context), context.limits.acceptableOutage())
                 .map(found -> found.getValue().longestBegin());
     }
 
     /** The longest outage that is not the jobs' own, as a sentence. */
     String words() {
-        Map<ServiceProbe, FailingTime> now = soFar(stage);
+        Map<ServiceProbe, FailingTime> now = soFar(context);
         if (sum(now, FailingTime::all) == 0) {
             return "Longest outage: not measured, since no service got requests.";
         }

@@ -12,20 +12,20 @@ import io.nonet.trial.internal.change.Lookups;
 import io.nonet.trial.internal.change.StoredSetting;
 import io.nonet.trial.internal.change.Suspects;
 import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Rolls a change of the agents out, and looks for what it has broken. */
-record ChangeRollout(Rehearsal rehearsal) implements Disturber {
+record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
     /** An agent's restart may fail requests, whatever it changes. So they are compared with those in the round without the change. */
-    static final Impact IMPACT = Impact.of(Kind.OUTAGE, Trait.ENDS_TASKS);
+    static final Impact IMPACT = Impact.of(Kind.OUTAGE, DisturbanceEffect.ENDS_TASKS);
 
     private static final String COMPARE_REQUESTS =
             "compare the requests with those in the same steps without the change";
@@ -36,15 +36,15 @@ record ChangeRollout(Rehearsal rehearsal) implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        Cluster cluster = stage.cluster;
+    public void run(RoundContext context) {
+        Cluster cluster = context.cluster;
         Instant begin = cluster.timeline().instant();
-        ChangeOutage outage = new ChangeOutage(stage, rehearsal.usualFailures);
-        ChangeSteps steps = new ChangeSteps(stage, rehearsal);
+        ChangeOutage outage = new ChangeOutage(context, rehearsal.usualFailures);
+        ChangeSteps steps = new ChangeSteps(context, rehearsal);
         List<String> notRehearsed = new ArrayList<>(rehearsal.change.differences(false));
-        stage.notes.tookEffect("the agents got " + Phrases.some(rehearsal.change.differences(true)));
-        prepare(stage, steps);
-        notRehearsed.addAll(new Restarts(stage, steps, rehearsal, true).run());
+        context.notes.tookEffect("the agents got " + Phrases.some(rehearsal.change.differences(true)));
+        prepare(context, steps);
+        notRehearsed.addAll(new Restarts(context, steps, rehearsal, true).run());
         if (outage.whyTooLong().isEmpty()) {
             steps.startAnew();
         }
@@ -59,7 +59,7 @@ record ChangeRollout(Rehearsal rehearsal) implements Disturber {
                 .forEach(setting -> steps.take(
                         "check that the agents use " + setting.change().key(), () -> setting.whyIdle(cluster)));
 
-        TrialJob first = stage.jobs.all.get(0);
+        TrialJob first = context.jobs.all.get(0);
         List<String> remarks =
                 new ArrayList<>(UpgradeRules.warnings(rehearsal.today.topology(), rehearsal.next.topology()));
         remarks.addAll(rehearsal.next.premises());
@@ -75,23 +75,24 @@ record ChangeRollout(Rehearsal rehearsal) implements Disturber {
                     .ifPresent(words -> remarks.add(words + " That worked before. Check who else looks it up."));
         }
         remarks.add(outage.words());
-        stage.jobs.all.forEach(job -> stage.notes.saw(job, new Sighting.FailsAnyway(rehearsal.failedBefore)));
-        stage.notes.saw(
-                first, new Sighting.ChangeMade(rehearsal.change.differences(true), notRehearsed, remarks, steps.taken));
+        context.jobs.all.forEach(job -> context.notes.saw(job, new JobObservation.FailsAnyway(rehearsal.failedBefore)));
+        context.notes.saw(
+                first,
+                new JobObservation.ChangeMade(rehearsal.change.differences(true), notRehearsed, remarks, steps.taken));
         rehearsal.failure = steps.failure().map(failure -> explained(failure, outage, begin));
         rehearsal.failure.ifPresent(failure -> {
-            stage.notes.waitedInVain(first, failure);
+            context.notes.waitedInVain(first, failure);
             if (Suspects.isEvident(failure.problem().replaceFirst("(?s)\nThe change: .*", ""), rehearsal.made())) {
-                stage.notes.saw(first, new Sighting.Evident());
+                context.notes.saw(first, new JobObservation.Evident());
             }
-            stage.notes.givesUp();
+            context.notes.givesUp();
         });
     }
 
-    private void prepare(Stage stage, ChangeSteps steps) {
-        Cluster cluster = stage.cluster;
+    private void prepare(RoundContext context, ChangeSteps steps) {
+        Cluster cluster = context.cluster;
         if (rehearsal.isUpgrade()) {
-            cluster.prepare(rehearsal.next.topology(), line -> stage.story.step(line, () -> {}));
+            cluster.prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
             steps.run("save a snapshot", () -> Operator.on(cluster).saveSnapshot(rehearsal.backup()));
         }
         if (rehearsal.next.topology().like().isPresent()) {
@@ -113,7 +114,7 @@ record ChangeRollout(Rehearsal rehearsal) implements Disturber {
     }
 
     /** With the agents' own errors and the guilty settings, unless its words name these already. */
-    private Sighting.StepFailed explained(Sighting.StepFailed failure, ChangeOutage outage, Instant begin) {
+    private JobObservation.StepFailed explained(JobObservation.StepFailed failure, ChangeOutage outage, Instant begin) {
         if (rehearsal.changed.isEmpty()
                 || failure.problem().contains("drain_on_shutdown")
                 || rehearsal.change.differences(true).stream().anyMatch(failure.problem()::contains)) {
@@ -139,6 +140,6 @@ record ChangeRollout(Rehearsal rehearsal) implements Disturber {
                 .missingTokens()
                 .filter(any -> rehearsal.today.missingTokens().isEmpty())
                 .ifPresent(lines::add);
-        return new Sighting.StepFailed(failure.number(), failure.step(), String.join("\n", lines));
+        return new JobObservation.StepFailed(failure.number(), failure.step(), String.join("\n", lines));
     }
 }

@@ -10,8 +10,8 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.change.Suspects;
 import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,26 +24,26 @@ final class ChangeSteps {
     private static final Duration TO_SETTLE = Duration.ofSeconds(15);
 
     final List<String> taken = new ArrayList<>();
-    private final Stage stage;
+    private final RoundContext context;
     private final Rehearsal rehearsal;
-    private Optional<Sighting.StepFailed> failure = Optional.empty();
+    private Optional<JobObservation.StepFailed> failure = Optional.empty();
 
-    ChangeSteps(Stage stage, Rehearsal rehearsal) {
-        this.stage = stage;
+    ChangeSteps(RoundContext context, Rehearsal rehearsal) {
+        this.context = context;
         this.rehearsal = rehearsal;
-        stage.jobs.groups().forEach(stage.victims::hits);
+        context.jobs.groups().forEach(context.victims::hits);
     }
 
     /** Does nothing after a failure. */
     void take(String what, Supplier<Optional<String>> step) {
         if (failure.isEmpty()) {
             taken.add(what);
-            failure = stage.story
+            failure = context.story
                     .step(what, step)
-                    .map(problem -> new Sighting.StepFailed(
+                    .map(problem -> new JobObservation.StepFailed(
                             taken.size(),
                             what,
-                            stage.cluster.timeline().redaction().apply(problem)));
+                            context.cluster.timeline().redaction().apply(problem)));
         }
     }
 
@@ -55,7 +55,7 @@ final class ChangeSteps {
         });
     }
 
-    Optional<Sighting.StepFailed> failure() {
+    Optional<JobObservation.StepFailed> failure() {
         return failure;
     }
 
@@ -68,12 +68,12 @@ final class ChangeSteps {
     Optional<String> restart(NodeSpec node, Agent agent, boolean areServersMixed) {
         Optional<String> problem = restartOnce(node, agent, areServersMixed);
         if (problem.filter(this::isUnrelated).isPresent()) {
-            problem = stage.story.step(
+            problem = context.story.step(
                     "restart it once more, since the change does not explain this: " + problem.get(),
                     () -> restartOnce(node, agent, areServersMixed));
         }
         if (problem.isPresent() && node.is(agent.servers())) {
-            stage.cluster.askServersOtherThan(node);
+            context.cluster.askServersOtherThan(node);
         }
         if (problem.filter(this::isUnrelated).isPresent()) {
             throw new InconclusiveException(problem.get() + ". The change does not explain that.");
@@ -87,7 +87,7 @@ final class ChangeSteps {
      * @param isBroken whether the change has failed, so that the agent's checks may not pass either
      */
     Optional<String> restartBeforeOthers(NodeSpec node, Agent agent, boolean isBroken) {
-        AgentSystem system = LeaderFaults.system(stage, agent);
+        AgentSystem system = LeaderFaults.system(context, agent);
         Optional<String> problem = comesBack(agent, () -> {
             if (isBroken) {
                 rehearsal.agents.restart(node, agent);
@@ -96,10 +96,10 @@ final class ChangeSteps {
             }
         });
         if (problem.isEmpty() && node.is(agent.servers())) {
-            var unusedIfMixed = stage.waits.until(
+            var unusedIfMixed = context.waits.until(
                     "the servers have their votes",
                     TO_SETTLE,
-                    () -> stage.cluster.readiness().problemsOfServers(system).stream()
+                    () -> context.cluster.readiness().problemsOfServers(system).stream()
                             .findFirst());
         }
         return problem;
@@ -107,9 +107,9 @@ final class ChangeSteps {
 
     private Optional<String> comesBack(Agent agent, Runnable restart) {
         // With one server, each agent notices its restart.
-        stage.cluster.topology().nodes().forEach(stage.victims::disturbs);
+        context.cluster.topology().nodes().forEach(context.victims::disturbs);
         try {
-            stage.cluster.operations().forced(restart);
+            context.cluster.operations().forced(restart);
             return Optional.empty();
         } catch (NotReadyException e) {
             return Optional.of(agent.title() + " does not come back. " + String.join("\n", e.problems()));
@@ -121,15 +121,15 @@ final class ChangeSteps {
     }
 
     private Optional<String> restartOnce(NodeSpec node, Agent agent, boolean areServersMixed) {
-        AgentSystem system = LeaderFaults.system(stage, agent);
+        AgentSystem system = LeaderFaults.system(context, agent);
         Optional<String> id = clientId(node, agent);
         Optional<String> notBack = comesBack(agent, () -> system.restart(node));
         if (notBack.isPresent()) {
             return notBack;
         }
-        Readiness readiness = stage.cluster.readiness().despiteDrains();
+        Readiness readiness = context.cluster.readiness().despiteDrains();
         Supplier<Optional<String>> lostState = () -> areServersMixed ? Optional.empty() : lostState(node, agent, id);
-        Optional<String> problem = stage.waits.until("the cluster is ready", toComeBack(system), () -> {
+        Optional<String> problem = context.waits.until("the cluster is ready", toComeBack(system), () -> {
             if (node.is(agent.servers())) {
                 rehearsal.agents.createTokens(system);
             }
@@ -150,7 +150,7 @@ final class ChangeSteps {
     /** Gossip calls a lost member again, there may be an election, and a server waits for its vote. */
     private Duration toComeBack(AgentSystem system) {
         AgentTimers timers = system.timers();
-        return stage.cluster
+        return context.cluster
                 .machine(system.servers().get(0))
                 .hostSpeed()
                 .stretch(AgentTimers.RECONNECT_INTERVAL.plus(timers.election()).plus(timers.stabilization()));
@@ -189,7 +189,7 @@ final class ChangeSteps {
     }
 
     List<NodeStub> ineligible() {
-        return stage.cluster.nomad().nodes().current().stream()
+        return context.cluster.nomad().nodes().current().stream()
                 .filter(node -> !node.isDown() && !node.isEligible())
                 .toList();
     }
@@ -197,13 +197,13 @@ final class ChangeSteps {
     /** It is a step of the runbook, and not hidden help. An agent that does not come back may leave nobody to ask. */
     void makeEligible() {
         if (failure.isPresent()
-                || !stage.cluster.readiness().despiteDrains().problems().isEmpty()) {
+                || !context.cluster.readiness().despiteDrains().problems().isEmpty()) {
             return;
         }
         for (NodeStub client : ineligible()) {
             run(
                     "make " + client.name() + " eligible",
-                    () -> stage.cluster.nomad().nodes().stopDrain(client.id(), true));
+                    () -> context.cluster.nomad().nodes().stopDrain(client.id(), true));
         }
     }
 
@@ -213,16 +213,16 @@ final class ChangeSteps {
                 rehearsal.work.all().stream().anyMatch(job -> job.model().isBatch());
         take(
                 "start every group anew" + (hasBatchJobs ? ", and run the batch jobs" : ""),
-                () -> rehearsal.work.startAnew(stage));
+                () -> rehearsal.work.startAnew(context));
     }
 
     void compareState() {
         take(
                 "compare " + Phrases.count(rehearsal.state.size(), "stored item") + " with those from before",
-                () -> stage.waits
+                () -> context.waits
                         .until("the state is as it was", TO_SETTLE, this::differences)
                         .flatMap(found -> found.startsWith("Consul's service ")
-                                ? stage.waits.until(
+                                ? context.waits.until(
                                         "the agents have registered their services",
                                         AgentTimers.FULL_SYNC,
                                         this::differences)

@@ -13,11 +13,11 @@ import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.jobs.internal.template.TemplateCall.Source;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Trait;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,41 +27,42 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Changes or creates a Consul key or Nomad variable of each template: one, since each further one is more likely to break the application. */
-final class ChangedKey implements Disturber {
+final class ChangedKey implements DisturbanceAction {
     /** Nonet cannot tell which of the keys that fit a computed path an instance reads, so it changes all, up to this number. */
     private static final int MOST_COMPUTED = 20;
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.INDIRECT, Trait.MAKES_UP_VALUES);
+        return Impact.of(Kind.INDIRECT, DisturbanceEffect.MAKES_UP_VALUES);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(groups, ChangedKey::readsKeys, "no template reads a Consul key or a Nomad variable");
+        return DisturbanceAction.unlessAny(
+                groups, ChangedKey::readsKeys, "no template reads a Consul key or a Nomad variable");
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
-        return Occasion.ofTemplate(group, ChangedKey::hasKeys, "reads a key or a variable")
-                .map(Occasion::toRun);
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
+        return SelectionReason.ofTemplate(group, ChangedKey::hasKeys, "reads a key or a variable")
+                .map(SelectionReason::toRun);
     }
 
     @Override
-    public void run(Stage stage) {
-        ChangedValues values = new ChangedValues(stage, ChangedKey::readsKeys);
+    public void run(RoundContext context) {
+        ChangedValues values = new ChangedValues(context, ChangedKey::readsKeys);
         for (LiveTemplate template : values.templates) {
             for (TemplateCall call : reads(template.block())) {
                 if (values.affects(template)) {
                     break;
                 } else if (call.source() == Source.NOMAD_VARIABLE) {
                     changeVariable(values, template, call);
-                } else if (stage.cluster.topology().hasConsul()) {
-                    changeKey(values, stage.cluster.consul().kv(), call);
+                } else if (context.cluster.topology().hasConsul()) {
+                    changeKey(values, context.cluster.consul().kv(), call);
                 }
             }
             if (!values.affects(template)) {
-                createOptional(values, template, stage.cluster);
+                createOptional(values, template, context.cluster);
             }
         }
         values.await();

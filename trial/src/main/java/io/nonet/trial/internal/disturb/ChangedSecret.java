@@ -8,12 +8,12 @@ import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation.Shortened;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Sighting.Shortened;
-import io.nonet.trial.internal.round.Trait;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +22,17 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Changes a value in each secret that templates read. */
-final class ChangedSecret implements Disturber {
+final class ChangedSecret implements DisturbanceAction {
     private static final Pattern LOOKS_SECRET = Pattern.compile("(?i)pass|pw|secret|token|key");
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.INDIRECT, Trait.MAKES_UP_VALUES);
+        return Impact.of(Kind.INDIRECT, DisturbanceEffect.MAKES_UP_VALUES);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(groups, ChangedSecret::readsSecrets, "no template reads a secret");
+        return DisturbanceAction.unlessAny(groups, ChangedSecret::readsSecrets, "no template reads a secret");
     }
 
     @Override
@@ -41,15 +41,15 @@ final class ChangedSecret implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
-        return Occasion.ofTemplate(group, TemplateBlock::readsVault, "reads a secret")
-                .map(Occasion::toRun);
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
+        return SelectionReason.ofTemplate(group, TemplateBlock::readsVault, "reads a secret")
+                .map(SelectionReason::toRun);
     }
 
     @Override
-    public void run(Stage stage) {
-        ChangedValues values = new ChangedValues(stage, ChangedSecret::readsSecrets);
-        VaultClient vault = stage.cluster.vault().client();
+    public void run(RoundContext context) {
+        ChangedValues values = new ChangedValues(context, ChangedSecret::readsSecrets);
+        VaultClient vault = context.cluster.vault().client();
         Engines engines = new Engines(vault.mounts());
         for (Secret secret : values.templates.stream()
                 .flatMap(one -> one.secrets(engines).stream())
@@ -75,7 +75,7 @@ final class ChangedSecret implements Disturber {
                             users.apply(key),
                             value -> secret.write(vault, content.put(key, value))));
         }
-        values.groups.forEach(group -> stage.notes.saw(stage.jobs.of(group), new Shortened(ShortTimers.OF_VAULT)));
+        values.groups.forEach(group -> context.notes.saw(context.jobs.of(group), new Shortened(ShortTimers.OF_VAULT)));
         values.await();
     }
 

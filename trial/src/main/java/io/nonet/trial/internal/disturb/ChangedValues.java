@@ -5,8 +5,8 @@ import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Sighting.Changed;
-import io.nonet.trial.internal.round.Sighting.RenderedSilently;
+import io.nonet.trial.internal.round.JobObservation.Changed;
+import io.nonet.trial.internal.round.JobObservation.RenderedSilently;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** Changes what templates read, and waits until their tasks are told. The old values return after the verdict. */
 final class ChangedValues {
 
-    private final Stage stage;
+    private final RoundContext context;
     final List<Group> groups;
     final List<LiveTemplate> templates;
 
@@ -32,10 +32,10 @@ final class ChangedValues {
     private final Set<String> changed = new HashSet<>();
 
     /** Aims at these groups. */
-    ChangedValues(Stage stage, Predicate<Group> which) {
-        this.stage = stage;
-        this.groups = stage.victims.aimAt(which);
-        this.templates = LiveTemplate.in(stage, groups);
+    ChangedValues(RoundContext context, Predicate<Group> which) {
+        this.context = context;
+        this.groups = context.victims.aimAt(which);
+        this.templates = LiveTemplate.in(context, groups);
     }
 
     /** Whether a value that it reads was changed. */
@@ -50,7 +50,7 @@ final class ChangedValues {
      */
     void change(String what, String old, List<LiveTemplate> users, Consumer<String> write) {
 
-        Timeline timeline = stage.cluster.timeline();
+        Timeline timeline = context.cluster.timeline();
         String value = other(old);
         if (!timeline.redaction().apply(old).equals(old)) {
             timeline.keepSecret(List.of(value));
@@ -65,10 +65,10 @@ final class ChangedValues {
             return;
         }
         users.forEach(one -> affected.computeIfAbsent(one, LiveTemplate::rendered));
-        stage.story.step("change " + what, change);
-        stage.undoAfterVerdict(undo);
-        stage.notes.tookEffect(what + " was changed");
-        users.forEach(one -> stage.notes.saw(one.job(), new Changed(what)));
+        context.story.step("change " + what, change);
+        context.undoAfterVerdict(undo);
+        context.notes.tookEffect(what + " was changed");
+        users.forEach(one -> context.notes.saw(one.job(), new Changed(what)));
     }
 
     /** A value of the same form. One that has a structure, such as a certificate or JSON, only gets white space. */
@@ -99,10 +99,10 @@ final class ChangedValues {
                 .map(one -> one.block().longestDelay())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO)
-                .plus(stage.jobs.timers.clients().templateWait())
+                .plus(context.jobs.timers.clients().templateWait())
                 .plus(ShortTimers.LEASE)
                 .plus(Polling.SOON);
-        stage.waits.until("the tasks have the new values", limit, Waits.that(() -> {
+        context.waits.until("the tasks have the new values", limit, Waits.that(() -> {
             affected.forEach((one, before) -> {
                 if (!reached.contains(one)
                         && (one.block().tellsItsTask()
@@ -114,21 +114,21 @@ final class ChangedValues {
             return reached.size() == affected.size();
         }));
         // A task that is told to restart goes on for its shutdown_delay.
-        stage.waits.until(
+        context.waits.until(
                 "the tasks that restart have ended",
-                Waits.RECOVERY.plus(stage.jobs.killTimeout()),
+                Waits.RECOVERY.plus(context.jobs.killTimeout()),
                 Waits.that(() -> reached.stream().noneMatch(one -> one.task().reload().events().stream()
                         .reduce("", (earlier, later) -> later)
                         .matches("Restart Signaled|Waiting for shutdown delay"))));
-        stage.faults.hold();
+        context.faults.hold();
         groups.stream()
                 .filter(group -> reached.stream().noneMatch(one -> one.group().equals(group)))
-                .forEach(group -> stage.notes.notShown(
-                        stage.jobs.of(group),
+                .forEach(group -> context.notes.notShown(
+                        context.jobs.of(group),
                         "no template of a running task of " + group + " was seen to render a changed value"));
         reached.stream()
                 .filter(one -> !one.block().tellsItsTask())
-                .forEach(one -> stage.notes.saw(
+                .forEach(one -> context.notes.saw(
                         one.job(),
                         new RenderedSilently(
                                 one.block().origin(),

@@ -9,16 +9,16 @@ import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.DrainedItself;
+import io.nonet.trial.internal.round.JobObservation.StillThere;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.DrainedItself;
-import io.nonet.trial.internal.round.Sighting.StillThere;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class ClientDrain {
 
     private static final Duration LONGEST_DEADLINE = Duration.ofMinutes(5);
 
-    private final Stage stage;
+    private final RoundContext context;
     private final NodeSpec client;
     private final Nodes nodes;
     private final List<Allocation> there;
@@ -47,29 +47,29 @@ final class ClientDrain {
     private long lastProgress;
 
     /** Picks a client that runs some of these groups. */
-    ClientDrain(Stage stage, Predicate<Group> which) {
-        this(stage, stage.victims.pickClient(which));
+    ClientDrain(RoundContext context, Predicate<Group> which) {
+        this(context, context.victims.pickClient(which));
     }
 
-    ClientDrain(Stage stage, NodeSpec client) {
-        this.stage = stage;
+    ClientDrain(RoundContext context, NodeSpec client) {
+        this.context = context;
         this.client = client;
-        this.nodes = stage.cluster.nomad().nodes();
-        this.there = new ArrayList<>(stage.jobs.running().stream()
+        this.nodes = context.cluster.nomad().nodes();
+        this.there = new ArrayList<>(context.jobs.running().stream()
                 .filter(allocation -> allocation.nodeName().equals(client.name()))
                 .toList());
         this.id = there.get(0).nodeId();
     }
 
     private void begin() {
-        stage.faults
+        context.faults
                 .operator()
-                .drain(stage.jobs.areBatchJobs() ? DrainSpec.forced() : DrainSpec.withoutDeadline(), client.name());
-        stage.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
+                .drain(context.jobs.areBatchJobs() ? DrainSpec.forced() : DrainSpec.withoutDeadline(), client.name());
+        context.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
                 .filter(node ->
                         node.lastDrain() != null && node.schedulingEligibility().equals("ineligible"))
                 .isPresent()));
-        stage.notes.tookEffect(
+        context.notes.tookEffect(
                 client.name() + " was drained while it ran " + Phrases.count(there.size(), "allocation"));
     }
 
@@ -78,48 +78,48 @@ final class ClientDrain {
         try {
             circumstances.accept(this::begin);
             if (awaitEnd()) {
-                stage.comeback.awaitElsewhere(Away.of(client), TrialJob::unplaced);
+                context.recovery.awaitElsewhere(Away.of(client), TrialJob::unplaced);
             }
-            stage.faults.hold();
+            context.faults.hold();
         } finally {
-            stage.story.step("make " + client.name() + " eligible again", stage.cluster::endDrains);
+            context.story.step("make " + client.name() + " eligible again", context.cluster::endDrains);
             record(State.UP);
         }
-        stage.faults.evaluateSkippedJobs();
+        context.faults.evaluateSkippedJobs();
     }
 
     /** Restarts an agent that drains its client when it stops. Nobody makes the client eligible again while the jobs are measured. */
     void byRestart() {
-        if (new ClientAgent(stage.cluster, client).sparesSystemJobs()) {
-            there.removeIf(one -> stage.jobs.groups().stream().anyMatch(group -> group.isSystem() && group.has(one)));
+        if (new ClientAgent(context.cluster, client).sparesSystemJobs()) {
+            there.removeIf(one -> context.jobs.groups().stream().anyMatch(group -> group.isSystem() && group.has(one)));
         }
-        stage.faults.afterwards(() -> {
+        context.faults.afterwards(() -> {
             if (isIneligible()) {
-                Help.give(
-                        stage.cluster.timeline(),
+                Repair.perform(
+                        context.cluster.timeline(),
                         "make " + client.name() + " eligible again",
                         () -> nodes.stopDrain(id, true));
             }
             record(State.UP);
         });
-        stage.faults.during(new ProcessFault(client, Service.NOMAD, ProcessFault.Action.RESTART), () -> {
+        context.faults.during(new ProcessFault(client, Service.NOMAD, ProcessFault.Action.RESTART), () -> {
             record(State.DRAINED);
             // Its deadline ends a drain that is stuck.
-            stage.jobs
+            context.jobs
                     .timers
                     .clients()
                     .drainDeadline()
                     .filter(deadline -> deadline.compareTo(LONGEST_DEADLINE) <= 0)
-                    .ifPresent(deadline -> stage.waits.until(
+                    .ifPresent(deadline -> context.waits.until(
                             "the drain has ended by its deadline",
                             deadline.plus(Polling.SOON),
                             Waits.that(() -> left().isEmpty())));
             if (awaitEnd()) {
-                stage.comeback.awaitElsewhere(Away.of(client), TrialJob::unplaced);
+                context.recovery.awaitElsewhere(Away.of(client), TrialJob::unplaced);
             }
         });
         DrainedItself seen = new DrainedItself(client.name(), isIneligible());
-        stage.jobs.all.forEach(job -> stage.notes.saw(job, seen));
+        context.jobs.all.forEach(job -> context.notes.saw(job, seen));
     }
 
     private boolean isIneligible() {
@@ -129,7 +129,7 @@ final class ClientDrain {
     }
 
     private void record(State state) {
-        stage.cluster.timeline().record(new NodeState(client.name(), Optional.empty(), state));
+        context.cluster.timeline().record(new NodeState(client.name(), Optional.empty(), state));
     }
 
     /** The allocations that were on the client, and have not ended. */
@@ -142,14 +142,14 @@ final class ClientDrain {
 
     /** Returns whether the drain has ended by itself. Gives up early if Nomad waits for a replacement that it cannot place. */
     private boolean awaitEnd() {
-        Duration limit = stage.jobs.all.stream()
+        Duration limit = context.jobs.all.stream()
                 .map(job -> new JobTimes(job.spec()).drainDeadline(there.size()))
                 .max(Comparator.naturalOrder())
                 .orElseThrow()
                 .plus(TO_STOP)
-                .plus(stage.jobs.killTimeout().multipliedBy(there.size()));
-        lastProgress = stage.cluster.timeline().nanos();
-        stage.waits.until(client.name() + " is drained", limit, () -> {
+                .plus(context.jobs.killTimeout().multipliedBy(there.size()));
+        lastProgress = context.cluster.timeline().nanos();
+        context.waits.until(client.name() + " is drained", limit, () -> {
             List<Allocation> left = left();
             return left.isEmpty() || isStuck(left)
                     ? Optional.empty()
@@ -157,13 +157,13 @@ final class ClientDrain {
                             + Phrases.some(left.stream().map(Allocation::name).toList()));
         });
         List<Allocation> left = left();
-        boolean onlySystemJobs = stage.jobs.groups().stream()
+        boolean onlySystemJobs = context.jobs.groups().stream()
                 .allMatch(group ->
-                        stage.jobs.of(group).isSystem() || left.stream().noneMatch(group::has));
-        for (Group group : stage.jobs.groups()) {
+                        context.jobs.of(group).isSystem() || left.stream().noneMatch(group::has));
+        for (Group group : context.jobs.groups()) {
             // Nomad stops system jobs last, so others hold them up.
             if (left.stream().anyMatch(group::has)
-                    && (onlySystemJobs || !stage.jobs.of(group).isSystem())) {
+                    && (onlySystemJobs || !context.jobs.of(group).isSystem())) {
                 stuck(group, limit);
             }
         }
@@ -172,27 +172,27 @@ final class ClientDrain {
 
     /** Whether nothing moves any more: each group that is left lacks a replacement, and all its other instances have long been healthy. */
     private boolean isStuck(List<Allocation> left) {
-        List<Group> waiting = stage.jobs.groups().stream()
+        List<Group> waiting = context.jobs.groups().stream()
                 .filter(group ->
-                        !stage.jobs.of(group).isSystem() && left.stream().anyMatch(group::has))
+                        !context.jobs.of(group).isSystem() && left.stream().anyMatch(group::has))
                 .toList();
         boolean isQuiet = !waiting.isEmpty()
                 && left.stream().allMatch(TrialJob::isPlaced)
                 && waiting.stream().allMatch(group -> {
-                    TrialJob job = stage.jobs.of(group);
+                    TrialJob job = context.jobs.of(group);
                     Map<Group, String> unplaced = job.unplaced();
                     return (unplaced.containsKey(group) || group.neverMigrates())
                             && job.shortcomings(any -> true, unplaced).isEmpty();
                 });
         if (!isQuiet) {
-            lastProgress = stage.cluster.timeline().nanos();
+            lastProgress = context.cluster.timeline().nanos();
             return false;
         }
         long minHealthy = waiting.stream()
                 .mapToLong(group -> minHealthyTime(group).toNanos())
                 .max()
                 .orElseThrow();
-        return stage.cluster.timeline().since(lastProgress).compareTo(FOR_THE_DRAINER.plusNanos(minHealthy)) > 0;
+        return context.cluster.timeline().since(lastProgress).compareTo(FOR_THE_DRAINER.plusNanos(minHealthy)) > 0;
     }
 
     private static Duration minHealthyTime(Group group) {
@@ -200,8 +200,8 @@ final class ClientDrain {
     }
 
     private void stuck(Group group, Duration limit) {
-        TrialJob job = stage.jobs.of(group);
+        TrialJob job = context.jobs.of(group);
         Optional<String> noRoom = Optional.ofNullable(job.unplaced().get(group));
-        stage.notes.waitedInVain(job, new StillThere(group.name(), client.name(), limit, noRoom, job.shortcomings()));
+        context.notes.waitedInVain(job, new StillThere(group.name(), client.name(), limit, noRoom, job.shortcomings()));
     }
 }

@@ -21,19 +21,19 @@ final class ClientFaults {
     private ClientFaults() {}
 
     /** Injects a fault on the client that runs most of the jobs, and keeps it until they run elsewhere. */
-    static void untilReplaced(Stage stage, Function<NodeSpec, Fault> fault, Consumer<Away> onceReplaced) {
-        NodeSpec client = stage.victims.pickClient(any -> true);
+    static void untilReplaced(RoundContext context, Function<NodeSpec, Fault> fault, Consumer<Away> onceReplaced) {
+        NodeSpec client = context.victims.pickClient(any -> true);
         Fault chosen = fault.apply(client);
-        if (stage.victims.runsNeededVault(client.name()) && !(chosen instanceof ProcessFault)) {
+        if (context.victims.runsNeededVault(client.name()) && !(chosen instanceof ProcessFault)) {
             throw new InconclusiveException(
                     client.name()
                             + " also runs the only Vault server, without which no replacement starts. Try this with --layout nine.");
         }
-        LeaderFaults.moveNomadsLeaderFrom(stage, client);
+        LeaderFaults.moveNomadsLeaderFrom(context, client);
         Away away = Away.of(client);
-        awaitHeartbeats(stage, away);
-        stage.faults.withFault(chosen, () -> {
-            awaitReplaced(stage, away);
+        awaitHeartbeats(context, away);
+        context.faults.withFault(chosen, () -> {
+            awaitReplaced(context, away);
             onceReplaced.accept(away);
         });
     }
@@ -42,34 +42,34 @@ final class ClientFaults {
      * A leader that has never heard from a client waits minutes for it. Any heartbeat since the trial began will do, unless the user has a
      * limit for outages: that must hold for the longest, which begins just after a heartbeat.
      */
-    static void awaitHeartbeats(Stage stage, Away away) {
-        Duration limit = stage.jobs.timers.servers().heartbeatInterval().plus(Polling.SOON);
-        stage.story.await("wait for a heartbeat of " + away.name(), limit, () -> {
-            Heartbeats heartbeats = stage.limits.maxOutage().isPresent() && !stage.jobs.areBatchJobs()
-                    ? new Heartbeats(stage.cluster, stage.story)
-                    : stage.setup.heartbeats();
+    static void awaitHeartbeats(RoundContext context, Away away) {
+        Duration limit = context.jobs.timers.servers().heartbeatInterval().plus(Polling.SOON);
+        context.story.await("wait for a heartbeat of " + away.name(), limit, () -> {
+            Heartbeats heartbeats = context.limits.maxOutage().isPresent() && !context.jobs.areBatchJobs()
+                    ? new Heartbeats(context.cluster, context.story)
+                    : context.setup.heartbeats();
             heartbeats.await(away.clients());
         });
     }
 
-    static void awaitReplaced(Stage stage, Away away) {
-        awaitGivenUp(stage, away);
-        stage.comeback.awaitElsewhere(away, TrialJob::notReplaced);
+    static void awaitReplaced(RoundContext context, Away away) {
+        awaitGivenUp(context, away);
+        context.recovery.awaitElsewhere(away, TrialJob::notReplaced);
     }
 
-    static void awaitGivenUp(Stage stage, Away away) {
-        stage.waits.forCluster(
+    static void awaitGivenUp(RoundContext context, Away away) {
+        context.waits.forCluster(
                 "Nomad gives up " + away.name(),
-                stage.jobs.timers.recovery(),
-                Waits.that(() -> stage.cluster.nomad().nodes().list().stream()
+                context.jobs.timers.recovery(),
+                Waits.that(() -> context.cluster.nomad().nodes().list().stream()
                         .noneMatch(node -> away.has(node.name()) && node.isReady())));
     }
 
-    static void sideBySide(Stage stage) {
-        stage.waits.hold("old and new instances had " + SIDE_BY_SIDE.toSeconds() + " s side by side", SIDE_BY_SIDE);
+    static void sideBySide(RoundContext context) {
+        context.waits.hold("old and new instances had " + SIDE_BY_SIDE.toSeconds() + " s side by side", SIDE_BY_SIDE);
     }
 
-    static Partition links(Stage stage, NodeSpec client) {
-        return Partition.isolate(stage.cluster.topology(), client.name());
+    static Partition links(RoundContext context, NodeSpec client) {
+        return Partition.isolate(context.cluster.topology(), client.name());
     }
 }

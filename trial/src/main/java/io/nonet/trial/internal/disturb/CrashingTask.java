@@ -10,13 +10,13 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation.Crashed;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.Crashed;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Kills a task each time that it has started, until its attempts are used up. If that would take long, it kills it once. */
-final class CrashingTask implements Disturber {
+final class CrashingTask implements DisturbanceAction {
     private static final Duration LONGEST_LOOP = Duration.ofSeconds(75);
 
     /** Beyond any delay of the file. */
@@ -32,31 +32,32 @@ final class CrashingTask implements Disturber {
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.OUTAGE, Trait.USES_UP_ATTEMPTS);
+        return Impact.of(Kind.OUTAGE, DisturbanceEffect.USES_UP_ATTEMPTS);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(groups, group -> victim(group).isPresent(), "no group has a task of its own");
+        return DisturbanceAction.unlessAny(
+                groups, group -> victim(group).isPresent(), "no group has a task of its own");
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
         return victim(group)
                 .filter(group::isGivenUpFor)
-                .map(task -> Occasion.toRun(
+                .map(task -> SelectionReason.toRun(
                         "Nomad gives " + group + " up for good if task " + task.name() + " fails often enough"))
                 .or(() -> victim(group)
                         .filter(task -> task.restart().pausesForHours())
-                        .map(task -> Occasion.toRun("task " + task.name() + " of " + group + " waits for up to "
+                        .map(task -> SelectionReason.toRun("task " + task.name() + " of " + group + " waits for up to "
                                 + Phrases.time(task.restart().interval()) + " if it fails often enough")));
     }
 
     @Override
-    public void run(Stage stage) {
-        stage.victims
+    public void run(RoundContext context) {
+        context.victims
                 .next(this, group -> victim(group).isPresent())
-                .ifPresent(group -> crash(stage, group, victim(group).orElseThrow()));
+                .ifPresent(group -> crash(context, group, victim(group).orElseThrow()));
     }
 
     /** One with which Nomad would give the group up, and else a main task. Empty for a gateway, whose only task Nomad adds. */
@@ -68,31 +69,31 @@ final class CrashingTask implements Disturber {
                         .thenComparing(task -> !task.isMain()));
     }
 
-    private static void crash(Stage stage, Group group, TaskBlock block) {
-        TrialJob job = stage.jobs.of(group);
+    private static void crash(RoundContext context, Group group, TaskBlock block) {
+        TrialJob job = context.jobs.of(group);
         RestartBlock restart = block.restart();
         boolean isReplaced = !group.replacements().equals(Optional.of(0));
         Duration pause = restart.fails() ? (isReplaced ? group.rescheduleDelay() : Duration.ZERO) : restart.interval();
         Duration loop = restart.longestDelay().plusSeconds(1).multipliedBy(restart.attempts());
         int most = loop.plus(pause).compareTo(LONGEST_LOOP) > 0 ? 1 : restart.attempts() + 1;
 
-        Allocation instance = stage.victims.pickInstance(group);
+        Allocation instance = context.victims.pickInstance(group);
         Task first = Task.named(job.running.nomad(), instance, block.name());
         int crashes = 0;
         boolean isUsedUp = false;
         while (crashes < most && !isUsedUp) {
-            stage.waits.forCluster(
+            context.waits.forCluster(
                     "the task runs",
                     restart.longestDelay().plus(Waits.RECOVERY),
                     Waits.that(() -> first.reload().state().state().equals("running")));
-            isUsedUp = kill(stage, first.reload());
+            isUsedUp = kill(context, first.reload());
             crashes++;
         }
-        stage.notes.tookEffect(first.description() + " got SIGKILL " + Phrases.count(crashes, "time"));
+        context.notes.tookEffect(first.description() + " got SIGKILL " + Phrases.count(crashes, "time"));
         boolean isGone = isUsedUp
                 && restart.fails()
                 && !isReplaced
-                && stage.waits
+                && context.waits
                         .until(
                                 "Nomad replaces the instance",
                                 TO_REPLACE,
@@ -104,18 +105,18 @@ final class CrashingTask implements Disturber {
                                         >= group.count()))
                         .isPresent();
         if (isGone) {
-            stage.notes.givesUp();
+            context.notes.givesUp();
         }
-        stage.notes.saw(job, new Crashed(group.name(), block.name(), crashes, isUsedUp, isGone));
+        context.notes.saw(job, new Crashed(group.name(), block.name(), crashes, isUsedUp, isGone));
     }
 
     /** Returns whether that has used up its attempts. */
-    private static boolean kill(Stage stage, Task task) {
+    private static boolean kill(RoundContext context, Task task) {
         Supplier<Optional<Event>> decision = () -> task.newEvents().stream()
                 .filter(EventType.RESTART_DECISION::matches)
                 .findFirst();
-        stage.story.step("kill " + task.description(), task::kill);
-        stage.waits.forCluster("Nomad has decided on a restart", Polling.SOON, Waits.that(() -> decision.get()
+        context.story.step("kill " + task.description(), task::kill);
+        context.waits.forCluster("Nomad has decided on a restart", Polling.SOON, Waits.that(() -> decision.get()
                 .isPresent()));
         return decision.get()
                 .filter(event -> EventType.NOT_RESTARTING.matches(event) || EventType.ATTEMPTS_USED_UP.matches(event))

@@ -1,15 +1,15 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.TaskPartition;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 
 /** Cuts a client and its tasks off from everything until the jobs run elsewhere. */
-final class CutOffClient implements Disturber {
+final class CutOffClient implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+        return Impact.of(Kind.CRASH, DisturbanceEffect.HITS_CLIENT, DisturbanceEffect.TAKES_CLIENT_AWAY);
     }
 
     @Override
@@ -18,11 +18,13 @@ final class CutOffClient implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
+    public void run(RoundContext context) {
         ClientFaults.untilReplaced(
-                stage, client -> TaskPartition.drop(ClientFaults.links(stage, stage.faults.leave(client))), away -> {
-                    ClientFaults.sideBySide(stage);
-                    stage.comeback.awaitRequestsWithout(away);
+                context,
+                client -> TaskPartition.drop(ClientFaults.links(context, context.faults.leave(client))),
+                away -> {
+                    ClientFaults.sideBySide(context);
+                    context.recovery.awaitRequestsWithout(away);
                 });
     }
 }

@@ -4,19 +4,19 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Optional;
 
 /** Cuts all clients off from Nomad's servers until their heartbeats have expired, as when the link to a site fails. */
-final class DisconnectedClients implements Disturber {
+final class DisconnectedClients implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.GRACEFUL, Trait.DISCONNECTS_CLIENTS);
+        return Impact.of(Kind.GRACEFUL, DisturbanceEffect.DISCONNECTS_CLIENTS);
     }
 
     /** Consul's servers must be other machines, or callers would no longer find the services. */
@@ -31,7 +31,7 @@ final class DisconnectedClients implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
         if (group.isBatch()
                 || group.isSystem()
                 || group.count() < 2
@@ -39,17 +39,18 @@ final class DisconnectedClients implements Disturber {
                 || group.plansForDisconnects()) {
             return Optional.empty();
         }
-        return Optional.of(Occasion.toOffer("Nomad stops all instances of " + group + " when their clients reconnect"));
+        return Optional.of(
+                SelectionReason.toOffer("Nomad stops all instances of " + group + " when their clients reconnect"));
     }
 
     @Override
-    public void run(Stage stage) {
-        Topology topology = stage.cluster.topology();
+    public void run(RoundContext context) {
+        Topology topology = context.cluster.topology();
         Away away = new Away("all clients", topology.nomadClients());
-        topology.nodes().forEach(stage.victims::disturbs);
-        ClientFaults.awaitHeartbeats(stage, away);
+        topology.nodes().forEach(context.victims::disturbs);
+        ClientFaults.awaitHeartbeats(context, away);
         Partition links = Partition.split(List.of(names(away.clients()), names(topology.nomadServers())));
-        stage.faults.withFault(NetworkFault.drop(links), () -> ClientFaults.awaitGivenUp(stage, away));
+        context.faults.withFault(NetworkFault.drop(links), () -> ClientFaults.awaitGivenUp(context, away));
     }
 
     private static List<String> names(List<NodeSpec> nodes) {

@@ -1,14 +1,18 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 
 /** Drains a client, as an operator does. */
-final class DrainedClient implements Disturber {
+final class DrainedClient implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.GRACEFUL, Trait.DRAINS, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+        return Impact.of(
+                Kind.GRACEFUL,
+                DisturbanceEffect.DRAINS,
+                DisturbanceEffect.HITS_CLIENT,
+                DisturbanceEffect.TAKES_CLIENT_AWAY);
     }
 
     @Override
@@ -17,7 +21,7 @@ final class DrainedClient implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        new ClientDrain(stage, any -> true).drain(Runnable::run);
+    public void run(RoundContext context) {
+        new ClientDrain(context, any -> true).drain(Runnable::run);
     }
 }

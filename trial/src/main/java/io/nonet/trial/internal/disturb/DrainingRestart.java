@@ -5,19 +5,19 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.round.Impact;
 
 /** Restarts the Nomad agent of a client that has {@code drain_on_shutdown}, which makes a drain of it. */
-final class DrainingRestart implements Disturber {
+final class DrainingRestart implements DisturbanceAction {
     @Override
     public Impact impact() {
         return new DrainedClient().impact();
     }
 
     @Override
-    public void run(Stage stage) {
-        NodeSpec client = stage.victims.pickClient(any -> true);
-        if (new ClientAgent(stage.cluster, client).drainsAtStop()) {
-            new ClientDrain(stage, client).byRestart();
+    public void run(RoundContext context) {
+        NodeSpec client = context.victims.pickClient(any -> true);
+        if (new ClientAgent(context.cluster, client).drainsAtStop()) {
+            new ClientDrain(context, client).byRestart();
         } else {
-            RestartedAgent.restart(stage, client);
+            RestartedAgent.restart(context, client);
         }
     }
 }

@@ -32,15 +32,15 @@ public final class FaultSteps {
     private final Waits waits;
     private final CheckRuns check;
     private final RoundNotes notes;
-    private final Queue<Runnable> help;
+    private final Queue<Runnable> repairs;
     private List<String> unhealed = List.of();
     private long injectedAt;
     private long provedAt;
     private long heldUntil;
     private long healedAt;
 
-    FaultSteps(Setup setup, CheckRuns check, RoundNotes notes, Queue<Runnable> help) {
-        this.help = help;
+    FaultSteps(Setup setup, CheckRuns check, RoundNotes notes, Queue<Runnable> repairs) {
+        this.repairs = repairs;
         this.setup = setup;
         this.cluster = setup.cluster();
         this.story = new Story(cluster.timeline());
@@ -173,7 +173,7 @@ public final class FaultSteps {
 
     /** Puts off Nonet's help until the jobs' recovery is measured. */
     void afterwards(Runnable deed) {
-        help.add(deed);
+        repairs.add(deed);
     }
 
     /** Call it when a client has returned or become eligible. It takes effect {@link #afterwards}. */

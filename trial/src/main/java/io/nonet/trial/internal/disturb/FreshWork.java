@@ -45,11 +45,11 @@ record FreshWork(Cluster cluster, Topology next, List<AdaptedJob> all) {
             """;
 
     /** Replaces all instances of the jobs that run, and then runs the batch jobs beside them. */
-    Optional<String> startAnew(Stage stage) {
-        for (TrialJob job : stage.jobs.all) {
+    Optional<String> startAnew(RoundContext context) {
+        for (TrialJob job : context.jobs.all) {
             JobUpdate update;
             try {
-                update = JobUpdate.ofMeta(stage, job);
+                update = JobUpdate.ofMeta(context, job);
             } catch (ApiException e) {
                 if (!e.isRefused()) {
                     throw e;

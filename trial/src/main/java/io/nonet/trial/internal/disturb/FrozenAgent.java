@@ -2,15 +2,15 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 
 /** Freezes a client's Nomad agent until the jobs run elsewhere. */
-final class FrozenAgent implements Disturber {
+final class FrozenAgent implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.GRACEFUL, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+        return Impact.of(Kind.GRACEFUL, DisturbanceEffect.HITS_CLIENT, DisturbanceEffect.TAKES_CLIENT_AWAY);
     }
 
     @Override
@@ -19,10 +19,10 @@ final class FrozenAgent implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
+    public void run(RoundContext context) {
         ClientFaults.untilReplaced(
-                stage,
+                context,
                 client -> new ProcessFault(client.name(), Service.NOMAD, ProcessFault.Action.PAUSE),
-                client -> ClientFaults.sideBySide(stage));
+                client -> ClientFaults.sideBySide(context));
     }
 }

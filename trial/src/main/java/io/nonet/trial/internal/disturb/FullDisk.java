@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Fills the disk under the database of Consul's leader. */
-final class FullDisk implements Disturber {
+final class FullDisk implements DisturbanceAction {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);
@@ -19,12 +19,12 @@ final class FullDisk implements Disturber {
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessConsulIsUsed(groups);
+        return DisturbanceAction.unlessConsulIsUsed(groups);
     }
 
     @Override
-    public void run(Stage stage) {
-        NodeSpec leader = LeaderFaults.leader(stage, stage.cluster.consulSystem());
-        stage.faults.withClusterFault(new DiskFault(leader.name(), Service.CONSUL, DiskFault.Failure.FULL), () -> {});
+    public void run(RoundContext context) {
+        NodeSpec leader = LeaderFaults.leader(context, context.cluster.consulSystem());
+        context.faults.withClusterFault(new DiskFault(leader.name(), Service.CONSUL, DiskFault.Failure.FULL), () -> {});
     }
 }

@@ -9,12 +9,12 @@ import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Processes;
 import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation.Hung;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Sighting.Hung;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Freezes the tasks behind the services of one instance. Their processes and ports stay, so only a check can tell. */
-final class HungTask implements Disturber {
+final class HungTask implements DisturbanceAction {
     /** For a grace to end, and for a {@code check_restart} to act. What takes longer is computed. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(45);
 
@@ -36,25 +36,25 @@ final class HungTask implements Disturber {
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.CRASH, Trait.FREEZES_TASK);
+        return Impact.of(Kind.CRASH, DisturbanceEffect.FREEZES_TASK);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(groups, HungTask::hasService, "no group has a service");
+        return DisturbanceAction.unlessAny(groups, HungTask::hasService, "no group has a service");
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
         if (group.checks().isEmpty() || !hasService(group)) {
             return Optional.empty();
         }
         if (group.services().stream().anyMatch(HungTask::isWatched)) {
-            return Optional.of(Occasion.toRun(group + " relies on a check_restart"));
+            return Optional.of(SelectionReason.toRun(group + " relies on a check_restart"));
         }
         boolean isAlone =
                 !group.isSystem() && group.count() == 1 && all.beside(group).isEmpty();
-        return Optional.of(new Occasion(
+        return Optional.of(new SelectionReason(
                 group + " has no check_restart, so nothing restarts " + (isAlone ? "its only instance" : "an instance")
                         + " if that hangs",
                 isAlone,
@@ -62,8 +62,8 @@ final class HungTask implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        stage.victims.next(this, HungTask::hasService).ifPresent(group -> hang(stage, group));
+    public void run(RoundContext context) {
+        context.victims.next(this, HungTask::hasService).ifPresent(group -> hang(context, group));
     }
 
     private static boolean hasService(Group group) {
@@ -78,67 +78,68 @@ final class HungTask implements Disturber {
                 .min(Comparator.naturalOrder());
     }
 
-    private static void hang(Stage stage, Group group) {
-        TrialJob job = stage.jobs.of(group);
-        Allocation instance = stage.victims.pickInstance(group);
+    private static void hang(RoundContext context, Group group) {
+        TrialJob job = context.jobs.of(group);
+        Allocation instance = context.victims.pickInstance(group);
         List<Task> tasks = Task.of(job.running.nomad(), instance.id()).stream()
                 .filter(task -> serving(group).contains(task.name()))
                 .toList();
         List<String> names = tasks.stream().map(Task::name).sorted().toList();
-        Duration grace = graceLeft(group, tasks, stage.cluster.timeline().instant());
+        Duration grace = graceLeft(group, tasks, context.cluster.timeline().instant());
         Optional<Duration> computed = timeToRestart(group)
                 .filter(time -> grace.compareTo(LONGEST_WAIT) > 0 || time.compareTo(LONGEST_WAIT) > 0);
         Optional<Duration> awaited = timeToRestart(group).filter(any -> computed.isEmpty());
-        awaited.ifPresent(any -> stage.waits.hold("the grace of the check_restart is over", grace));
+        awaited.ifPresent(any -> context.waits.hold("the grace of the check_restart is over", grace));
 
-        long since = stage.cluster.timeline().nanos();
+        long since = context.cluster.timeline().nanos();
         Supplier<Optional<Task>> stillHanging = () -> tasks.stream()
                 .filter(task -> task.newEvents().stream().noneMatch(EventType.EXIT::matches))
                 .findFirst();
         try {
-            long frozen = stage.story.step(
-                    "freeze " + tasks.get(0).description(), () -> Processes.freeze(stage.cluster, instance, names));
+            long frozen = context.story.step(
+                    "freeze " + tasks.get(0).description(), () -> Processes.freeze(context.cluster, instance, names));
             if (frozen == 0) {
-                stage.notes.notShown(
+                context.notes.notShown(
                         job, "Nonet found no process of " + tasks.get(0).description());
                 return;
             }
-            stage.notes.tookEffect("all processes of " + tasks.get(0).description() + " got SIGSTOP and were frozen");
+            context.notes.tookEffect("all processes of " + tasks.get(0).description() + " got SIGSTOP and were frozen");
             // The check of an only instance decides nothing unless it restarts that.
-            boolean isKnown = stage.jobs.groups().size() == 1
+            boolean isKnown = context.jobs.groups().size() == 1
                     && group.count() == 1
                     && group.services().stream().noneMatch(HungTask::isWatched);
             Duration toNotice = group.checks().stream()
                     .filter(check -> !isKnown)
                     .map(check -> check.timeToCritical().plus(check.cycle()))
-                    .reduce(stage.limits.oneLostRequest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
-            boolean wasNoticed = stage.waits
+                    .reduce(context.limits.oneLostRequest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+            boolean wasNoticed = context.waits
                     .until("a check notices the hang", toNotice, Waits.that(() -> job.running.healthy().stream()
                             .noneMatch(one -> one.id().equals(instance.id()))))
                     .isEmpty();
             Duration toStop = names.stream()
                     .map(group::killTimeout)
                     .reduce(group.shutdownDelay().plus(MARGIN), Duration::plus);
-            stage.waits.until(
+            context.waits.until(
                     "Nomad restarts the task",
                     awaited.filter(any -> wasNoticed)
                             .map(toStop::plus)
                             .orElse(TO_SEE_NO_RESTART)
-                            .plus(stage.limits.hold()),
+                            .plus(context.limits.hold()),
                     Waits.that(() -> stillHanging.get().isEmpty()));
             Optional<Task> hanging = stillHanging.get();
             boolean wasRestarted = hanging.isEmpty();
-            stage.notes.saw(
+            context.notes.saw(
                     job,
                     new Hung(
                             group.name(),
                             hanging.orElse(tasks.get(0)).description(),
-                            stage.cluster.timeline().since(since),
+                            context.cluster.timeline().since(since),
                             wasNoticed,
                             wasRestarted,
                             computed.filter(any -> wasNoticed && !wasRestarted)));
         } finally {
-            stage.story.step("let what is still frozen go on", () -> Processes.thaw(stage.cluster, instance, names));
+            context.story.step(
+                    "let what is still frozen go on", () -> Processes.thaw(context.cluster, instance, names));
         }
     }
 

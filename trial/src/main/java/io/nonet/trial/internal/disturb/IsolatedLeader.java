@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Cuts the leader of Consul or Nomad off from all other nodes until there is another. */
-record IsolatedLeader(Agent agent) implements Disturber {
+record IsolatedLeader(Agent agent) implements DisturbanceAction {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);
@@ -26,15 +26,15 @@ record IsolatedLeader(Agent agent) implements Disturber {
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return agent == Agent.CONSUL ? Disturber.unlessConsulIsUsed(groups) : Optional.empty();
+        return agent == Agent.CONSUL ? DisturbanceAction.unlessConsulIsUsed(groups) : Optional.empty();
     }
 
     @Override
-    public void run(Stage stage) {
-        AgentSystem system = LeaderFaults.system(stage, agent);
-        NodeSpec leader = LeaderFaults.leader(stage, system);
-        stage.faults.withClusterFault(
-                NetworkFault.drop(Partition.isolate(stage.cluster.topology(), leader.name())),
-                LeaderFaults.election(stage, system, leader));
+    public void run(RoundContext context) {
+        AgentSystem system = LeaderFaults.system(context, agent);
+        NodeSpec leader = LeaderFaults.leader(context, system);
+        context.faults.withClusterFault(
+                NetworkFault.drop(Partition.isolate(context.cluster.topology(), leader.name())),
+                LeaderFaults.election(context, system, leader));
     }
 }

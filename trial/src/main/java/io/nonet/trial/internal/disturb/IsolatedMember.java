@@ -4,28 +4,28 @@ import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Cuts a member of a replicated store off from its peers. Callers, Consul and Nomad still reach all of them. */
-final class IsolatedMember implements Disturber {
+final class IsolatedMember implements DisturbanceAction {
     /** By default, Redis Sentinel and Patroni give a primary up after 30 s. */
     private static final Duration APART = Duration.ofSeconds(40);
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.CRASH, Trait.CUTS_PEERS);
+        return Impact.of(Kind.CRASH, DisturbanceEffect.CUTS_PEERS);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(
+        return DisturbanceAction.unlessAny(
                 groups, new Members(groups)::hasPeers, "no instances of a service look each other up");
     }
 
@@ -35,18 +35,18 @@ final class IsolatedMember implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
-        return Optional.of(Occasion.toOffer("the instances of " + group + " look each other up"))
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
+        return Optional.of(SelectionReason.toOffer("the instances of " + group + " look each other up"))
                 .filter(any -> all.hasPeers(group));
     }
 
     @Override
-    public void run(Stage stage) {
-        List<Group> groups = stage.jobs.groups().stream()
-                .filter(new Members(stage.jobs.groups())::hasPeers)
+    public void run(RoundContext context) {
+        List<Group> groups = context.jobs.groups().stream()
+                .filter(new Members(context.jobs.groups())::hasPeers)
                 .toList();
-        String client = stage.victims.pickClient(groups::contains).name();
-        List<String> others = stage.jobs.running().stream()
+        String client = context.victims.pickClient(groups::contains).name();
+        List<String> others = context.jobs.running().stream()
                 .filter(one -> groups.stream().anyMatch(group -> group.has(one)))
                 .map(Allocation::nodeName)
                 .filter(name -> !name.equals(client))
@@ -54,11 +54,11 @@ final class IsolatedMember implements Disturber {
                 .sorted()
                 .toList();
         if (others.isEmpty()) {
-            groups.forEach(group -> stage.notes.notShown(stage.jobs.of(group), "all its members run on " + client));
+            groups.forEach(group -> context.notes.notShown(context.jobs.of(group), "all its members run on " + client));
             return;
         }
-        stage.faults.withFault(
+        context.faults.withFault(
                 TaskPartition.drop(Partition.split(List.of(List.of(client), others))),
-                () -> stage.waits.hold("the members were apart for " + APART.toSeconds() + " s", APART));
+                () -> context.waits.hold("the members were apart for " + APART.toSeconds() + " s", APART));
     }
 }

@@ -10,8 +10,8 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,30 +24,30 @@ final class JobUpdate {
 
     final long version;
 
-    private final Stage stage;
+    private final RoundContext context;
     private final TrialJob job;
     private final JobVersion followed;
     private boolean wasPromotedByHand;
 
     /** Follows the version that Nomad has now. */
-    JobUpdate(Stage stage, TrialJob job) {
-        this.stage = stage;
+    JobUpdate(RoundContext context, TrialJob job) {
+        this.context = context;
         this.job = job;
-        this.followed = JobVersion.current(stage.cluster, job.spec());
+        this.followed = JobVersion.current(context.cluster, job.spec());
         this.version = followed.number();
     }
 
     /** @param what such as {@code a new version} */
-    static JobUpdate submit(Stage stage, TrialJob job, JobSpec spec, String what) {
-        stage.story.step("submit " + what + " of job " + job.id(), () -> RunningJob.run(stage.cluster, spec));
-        return new JobUpdate(stage, job);
+    static JobUpdate submit(RoundContext context, TrialJob job, JobSpec spec, String what) {
+        context.story.step("submit " + what + " of job " + job.id(), () -> RunningJob.run(context.cluster, spec));
+        return new JobUpdate(context, job);
     }
 
     /** Submits a version that differs only in its {@code meta}. */
-    static JobUpdate ofMeta(Stage stage, TrialJob job) {
-        job.groups.forEach(stage.victims::hits);
-        String moment = Long.toString(stage.cluster.timeline().nanos());
-        return submit(stage, job, job.spec().withMeta(MARK, moment), "a new version");
+    static JobUpdate ofMeta(RoundContext context, TrialJob job) {
+        job.groups.forEach(context.victims::hits);
+        String moment = Long.toString(context.cluster.timeline().nanos());
+        return submit(context, job, job.spec().withMeta(MARK, moment), "a new version");
     }
 
     /** The job as Nomad has it, with all defaults. */
@@ -63,10 +63,10 @@ final class JobUpdate {
 
     /** @param mayBeGivenUp whether its first instances could not start, so that Nomad is right to end it */
     void await(boolean mayBeGivenUp) {
-        stage.notes.tookEffect("version " + version + " of job " + job.id() + " replaced the one before");
+        context.notes.tookEffect("version " + version + " of job " + job.id() + " replaced the one before");
         awaitEnd()
                 .ifPresent(
-                        why -> stage.notes.waitedInVain(job, new UnfinishedUpdate(why, mayBeGivenUp && hasFailed())));
+                        why -> context.notes.waitedInVain(job, new UnfinishedUpdate(why, mayBeGivenUp && hasFailed())));
     }
 
     /** Waits until Nomad has rolled it out. Returns why it has not. */
@@ -82,7 +82,7 @@ final class JobUpdate {
     Optional<String> awaitEnd(Duration each, Waits.Condition hopeless) {
         Duration limit = each.multipliedBy(turns());
         AtomicReference<String> failure = new AtomicReference<>();
-        return stage.waits
+        return context.waits
                 .until("version " + version + " of job " + job.id() + " is rolled out", limit, () -> {
                     Optional<String> found = failure().or(hopeless::missing);
                     found.ifPresent(failure::set);
@@ -95,8 +95,8 @@ final class JobUpdate {
     /** How long one instance may take. */
     Duration limitOfOne() {
         JobTimes times = new JobTimes(job.spec());
-        return stage.limits.extend(Waits.RECOVERY
-                .plus(stage.jobs.killTimeout())
+        return context.limits.extend(Waits.RECOVERY
+                .plus(context.jobs.killTimeout())
                 .plus(times.minHealthyTime())
                 .plus(job.model.update().stagger().orElse(Duration.ZERO)));
     }

@@ -5,11 +5,11 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.traffic.Leader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Sends SIGKILL to each lasting task of each group, in one of its instances. A replicated store loses its leader, and then another. */
-final class KilledTask implements Disturber {
+final class KilledTask implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.CRASH, Trait.KILLS_TASK);
+        return Impact.of(Kind.CRASH, DisturbanceEffect.KILLS_TASK);
     }
 
     @Override
@@ -29,15 +29,15 @@ final class KilledTask implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
+    public void run(RoundContext context) {
         // One task of each group at once. Of groups that share a service it takes one, since the others answer for it.
         List<Group> groups = new ArrayList<>();
-        stage.victims.aimAtTasks().forEach((group, tasks) -> {
+        context.victims.aimAtTasks().forEach((group, tasks) -> {
             boolean isNeeded = group.services().stream()
                     .anyMatch(service -> groups.stream().anyMatch(other -> other.provides(service.name())));
-            if (!tasks.isEmpty() && !isNeeded && kill(stage, group, tasks.element())) {
+            if (!tasks.isEmpty() && !isNeeded && kill(context, group, tasks.element())) {
                 groups.add(group);
-                if (!stage.victims.hasMembersLeft(group)) {
+                if (!context.victims.hasMembersLeft(group)) {
                     tasks.remove();
                 }
             }
@@ -45,8 +45,8 @@ final class KilledTask implements Disturber {
     }
 
     /** Returns whether it found the task running. */
-    private static boolean kill(Stage stage, Group group, String name) {
-        RunningJob job = stage.jobs.of(group).running;
+    private static boolean kill(RoundContext context, Group group, String name) {
+        RunningJob job = context.jobs.of(group).running;
         List<Task> running = job.running().stream()
                 .filter(group::has)
                 .sorted(Comparator.comparing(Phrases::name))
@@ -57,25 +57,25 @@ final class KilledTask implements Disturber {
             // It has ended with a task that it needs.
             return false;
         }
-        Optional<Leader> leader = stage.setup
+        Optional<Leader> leader = context.setup
                 .clients()
                 .leaderIn(group)
                 .filter(own -> own.task().equals(name))
                 .filter(own ->
                         running.stream().anyMatch(task -> task.allocation().id().equals(own.allocation())));
         List<Task> next = running.stream()
-                .filter(task -> leader.isPresent() && stage.victims.isNext(group, leader.get(), task.allocation()))
+                .filter(task -> leader.isPresent() && context.victims.isNext(group, leader.get(), task.allocation()))
                 .toList();
         List<Task> choice = next.isEmpty() ? running : next;
-        Task victim = choice.get(stage.victims.random.nextInt(choice.size()));
-        leader.ifPresent(own -> stage.victims.hits(group, own, victim.allocation()));
+        Task victim = choice.get(context.victims.random.nextInt(choice.size()));
+        leader.ifPresent(own -> context.victims.hits(group, own, victim.allocation()));
         Optional<TaskState.Event> before = victim.reload().lastExit();
-        stage.story.step("kill " + victim.description(), victim::kill);
-        stage.waits.forCluster("the task has ended", Polling.SOON, Waits.that(() -> !victim.reload()
+        context.story.step("kill " + victim.description(), victim::kill);
+        context.waits.forCluster("the task has ended", Polling.SOON, Waits.that(() -> !victim.reload()
                 .lastExit()
                 .equals(before)));
-        stage.victims.hits(group);
-        stage.notes.tookEffect(victim.description() + " got SIGKILL and ended");
+        context.victims.hits(group);
+        context.notes.tookEffect(victim.description() + " got SIGKILL and ended");
         return true;
     }
 }

@@ -24,43 +24,43 @@ final class LeaderFaults {
      * Makes another server lead Nomad if this client does. A new leader waits five minutes for a client that it has not heard from, which
      * says nothing about a job.
      */
-    static void moveNomadsLeaderFrom(Stage stage, NodeSpec client) {
-        AgentSystem nomad = stage.cluster.nomadSystem();
+    static void moveNomadsLeaderFrom(RoundContext context, NodeSpec client) {
+        AgentSystem nomad = context.cluster.nomadSystem();
         if (!client.is(Role.NOMAD_SERVER)) {
             return;
         }
         Notes.notCovered(
-                stage.cluster.timeline(),
+                context.cluster.timeline(),
                 "These clients are servers, too, and Nonet took away only one that did not lead Nomad. If the leader's machine is"
                         + " lost, Nomad replaces its tasks "
-                        + Phrases.time(stage.jobs.timers.servers().failoverHeartbeatTtl())
+                        + Phrases.time(context.jobs.timers.servers().failoverHeartbeatTtl())
                         + " later; nonet scenario run lost-machine shows that.");
-        if (!agreedLeader(stage, nomad).equals(client)) {
+        if (!agreedLeader(context, nomad).equals(client)) {
             return;
         }
         Fault stop = new ProcessFault(client.name(), Service.NOMAD, Action.KILL);
-        try (Injection injection = stage.story.step(
-                "move Nomad's leadership away from " + client.name(), () -> stage.faults.order(stop))) {
-            awaitSuccessor(stage, nomad, client);
+        try (Injection injection = context.story.step(
+                "move Nomad's leadership away from " + client.name(), () -> context.faults.order(stop))) {
+            awaitSuccessor(context, nomad, client);
             injection.heal();
             injection.awaitHealed();
         }
-        stage.faults.awaitCluster();
-        stage.faults.requireHealed();
+        context.faults.awaitCluster();
+        context.faults.requireHealed();
     }
 
-    static AgentSystem system(Stage stage, Agent agent) {
-        return agent == Agent.CONSUL ? stage.cluster.consulSystem() : stage.cluster.nomadSystem();
+    static AgentSystem system(RoundContext context, Agent agent) {
+        return agent == Agent.CONSUL ? context.cluster.consulSystem() : context.cluster.nomadSystem();
     }
 
     /** Call it just before the leader is hit. Returns the wait for its successor, whose election has the vendor's timers. */
-    static Runnable election(Stage stage, AgentSystem system, NodeSpec leader) {
-        if (system.agent() != Agent.CONSUL || !StockElection.isNeeded(stage)) {
-            return () -> awaitSuccessor(stage, system, leader);
+    static Runnable election(RoundContext context, AgentSystem system, NodeSpec leader) {
+        if (system.agent() != Agent.CONSUL || !StockElection.isNeeded(context)) {
+            return () -> awaitSuccessor(context, system, leader);
         }
-        StockElection election = new StockElection(stage);
+        StockElection election = new StockElection(context);
         return () -> {
-            awaitSuccessor(stage, system, leader);
+            awaitSuccessor(context, system, leader);
             election.end(others(system, leader));
         };
     }
@@ -71,21 +71,21 @@ final class LeaderFaults {
                 .toList();
     }
 
-    private static void awaitSuccessor(Stage stage, AgentSystem system, NodeSpec leader) {
+    private static void awaitSuccessor(RoundContext context, AgentSystem system, NodeSpec leader) {
         List<NodeSpec> others = others(system, leader);
-        stage.waits.forCluster(
+        context.waits.forCluster(
                 "the other servers elect a leader",
-                stage.jobs.timers.recovery(),
+                context.jobs.timers.recovery(),
                 Waits.that(() -> !system.leader(others).equals(leader)));
     }
 
-    static NodeSpec leader(Stage stage, AgentSystem system) {
-        return stage.victims.disturbs(agreedLeader(stage, system));
+    static NodeSpec leader(RoundContext context, AgentSystem system) {
+        return context.victims.disturbs(agreedLeader(context, system));
     }
 
-    private static NodeSpec agreedLeader(Stage stage, AgentSystem system) {
-        Duration limit = stage.jobs.timers.recovery();
-        return stage.story.await("wait until all servers name one leader", limit, () -> Polling.await(
+    private static NodeSpec agreedLeader(RoundContext context, AgentSystem system) {
+        Duration limit = context.jobs.timers.recovery();
+        return context.story.await("wait until all servers name one leader", limit, () -> Polling.await(
                         "a leader that all servers agree on", limit)
                 .until(system::leader, any -> true));
     }

@@ -25,11 +25,11 @@ import java.util.Map;
  */
 public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner, TemplateBlock block) {
     /** Those of these groups that Nomad renders again. Each group counts as hit. */
-    public static List<LiveTemplate> in(Stage stage, List<Group> groups) {
+    public static List<LiveTemplate> in(RoundContext context, List<Group> groups) {
         List<LiveTemplate> found = new ArrayList<>();
         for (Group group : groups) {
-            stage.victims.hits(group);
-            TrialJob job = stage.jobs.of(group);
+            context.victims.hits(group);
+            TrialJob job = context.jobs.of(group);
             job.running.running().stream()
                     .filter(group::has)
                     .flatMap(one -> Task.of(job.running.nomad(), one.id()).stream())

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Sighting.Retries;
-import io.nonet.trial.internal.round.Sighting.Shortened;
+import io.nonet.trial.internal.round.JobObservation.Retries;
+import io.nonet.trial.internal.round.JobObservation.Shortened;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,17 +20,17 @@ final class LongOutage {
     private LongOutage() {}
 
     /** @param system {@code Consul} or {@code Vault} */
-    static void await(Stage stage, List<LiveTemplate> templates, String system, Duration limit, String note) {
+    static void await(RoundContext context, List<LiveTemplate> templates, String system, Duration limit, String note) {
 
         // One task that fails ends the others of its allocation.
-        stage.waits.until(
+        context.waits.until(
                 "templates have used up their retries",
-                limit.plus(moreRetries(stage, templates, system)).plus(stage.limits.hold()),
+                limit.plus(moreRetries(context, templates, system)).plus(context.limits.hold()),
                 Waits.that(() -> !templates.isEmpty()
                         && templates.stream()
                                 .allMatch(one -> gaveUp(one)
                                         || one.task().reload().allocation().isEnded())));
-        note(stage, templates, system, note);
+        note(context, templates, system, note);
     }
 
     private static boolean gaveUp(LiveTemplate template) {
@@ -38,32 +38,33 @@ final class LongOutage {
     }
 
     /** Notes what has become of the templates. */
-    static void note(Stage stage, List<LiveTemplate> templates, String system, String note) {
+    static void note(RoundContext context, List<LiveTemplate> templates, String system, String note) {
         templates.stream().collect(Collectors.groupingBy(LiveTemplate::job)).forEach((job, own) -> {
-            stage.notes.saw(job, new Shortened(note));
+            context.notes.saw(job, new Shortened(note));
             List<String> killed = own.stream()
                     .filter(LongOutage::gaveUp)
                     .map(one -> one.task().description())
                     .distinct()
                     .toList();
             boolean hasRetriesLeft = killed.isEmpty()
-                    && own.stream().anyMatch(one -> one.isWatched() && attempts(stage, one, system) != 0);
-            stage.notes.saw(job, new Retries(system, killed, hasRetriesLeft));
+                    && own.stream().anyMatch(one -> one.isWatched() && attempts(context, one, system) != 0);
+            context.notes.saw(job, new Retries(system, killed, hasRetriesLeft));
         });
     }
 
     /** For the attempts that the clients have beyond the usual ones. Beyond the limit the result says that retries are left. */
-    static Duration moreRetries(Stage stage, List<LiveTemplate> templates, String system) {
-        int most =
-                templates.stream().mapToInt(one -> attempts(stage, one, system)).reduce(USUAL_ATTEMPTS, Math::max);
+    static Duration moreRetries(RoundContext context, List<LiveTemplate> templates, String system) {
+        int most = templates.stream()
+                .mapToInt(one -> attempts(context, one, system))
+                .reduce(USUAL_ATTEMPTS, Math::max);
         // Vault's own client repeats each attempt.
         Duration each = system.equals("Vault") ? Duration.ofSeconds(6) : Duration.ofMillis(400);
         return Collections.min(List.of(each.multipliedBy((long) most - USUAL_ATTEMPTS), LONGEST_RETRIES));
     }
 
     /** Zero for no limit. */
-    private static int attempts(Stage stage, LiveTemplate template, String system) {
-        return stage.cluster
+    private static int attempts(RoundContext context, LiveTemplate template, String system) {
+        return context.cluster
                 .nomad(template.client().node())
                 .agent()
                 .configuration()

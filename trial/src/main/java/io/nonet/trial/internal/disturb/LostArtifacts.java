@@ -8,13 +8,13 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation.NoArtifact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.NoArtifact;
-import io.nonet.trial.internal.round.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Has Nomad replace an instance while the clients refuse their own connections to the servers of its artifacts. */
-final class LostArtifacts implements Disturber {
+final class LostArtifacts implements DisturbanceAction {
     /** Takes pairs of host and port. A name keeps the address that it has now, since the next answer may have another. */
     private static final String BLOCK = """
             set -e
@@ -48,24 +48,24 @@ final class LostArtifacts implements Disturber {
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.OUTAGE, Trait.DRAINS);
+        return Impact.of(Kind.OUTAGE, DisturbanceEffect.DRAINS);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(
+        return DisturbanceAction.unlessAny(
                 groups, LostArtifacts::downloads, "no task has an artifact whose server the file names");
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
-        return Optional.of(Occasion.toRun(group + " downloads an artifact at each start"))
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
+        return Optional.of(SelectionReason.toRun(group + " downloads an artifact at each start"))
                 .filter(any -> downloads(group));
     }
 
     @Override
-    public void run(Stage stage) {
-        stage.victims.next(this, LostArtifacts::downloads).ifPresent(group -> replaceWithout(stage, group));
+    public void run(RoundContext context) {
+        context.victims.next(this, LostArtifacts::downloads).ifPresent(group -> replaceWithout(context, group));
     }
 
     private static boolean downloads(Group group) {
@@ -81,11 +81,11 @@ final class LostArtifacts implements Disturber {
                 .toList();
     }
 
-    private static void replaceWithout(Stage stage, Group group) {
-        TrialJob job = stage.jobs.of(group);
-        Allocation instance = stage.victims.pickInstance(group);
-        List<Machine> clients = stage.cluster.topology().nomadClients().stream()
-                .map(stage.cluster::machine)
+    private static void replaceWithout(RoundContext context, Group group) {
+        TrialJob job = context.jobs.of(group);
+        Allocation instance = context.victims.pickInstance(group);
+        List<Machine> clients = context.cluster.topology().nomadClients().stream()
+                .map(context.cluster::machine)
                 .toList();
         List<String> block = new ArrayList<>(List.of("sh", "-c", BLOCK, "sh"));
         for (ArtifactServer server : servers(group)) {
@@ -103,33 +103,34 @@ final class LostArtifacts implements Disturber {
                 .map(Map.Entry::getKey)
                 .findFirst();
         try {
-            stage.story.step(
+            context.story.step(
                     "take the servers of the artifacts away",
                     () -> Parallel.forEach(
                             clients,
                             client -> client.run(Polling.SOON, "cannot block the servers of artifacts", block)));
-            long since = stage.cluster.timeline().nanos();
-            stage.story.step("have Nomad replace " + Phrases.name(instance), () -> job.replace(group, instance));
-            stage.waits.until(
+            long since = context.cluster.timeline().nanos();
+            context.story.step("have Nomad replace " + Phrases.name(instance), () -> job.replace(group, instance));
+            context.waits.until(
                     "a download fails",
                     group.shutdownDelay().plus(group.killTimeout()).plus(Polling.SOON.multipliedBy(2)),
                     Waits.that(() -> failedTask.get().isPresent()));
             Optional<String> task = failedTask.get();
             if (task.isEmpty()) {
-                stage.notes.notShown(job, "no download of " + group + " failed, as when it goes through a proxy");
+                context.notes.notShown(job, "no download of " + group + " failed, as when it goes through a proxy");
                 return;
             }
-            stage.notes.tookEffect("the replacement of " + Phrases.name(instance) + " could not download its artifact");
-            stage.faults.hold();
-            stage.notes.saw(
+            context.notes.tookEffect(
+                    "the replacement of " + Phrases.name(instance) + " could not download its artifact");
+            context.faults.hold();
+            context.notes.saw(
                     job,
                     new NoArtifact(
                             group.name(),
                             task.get(),
                             since,
-                            stage.cluster.timeline().nanos()));
+                            context.cluster.timeline().nanos()));
         } finally {
-            stage.story.step(
+            context.story.step(
                     "bring the servers of the artifacts back",
                     () -> Parallel.forEach(
                             clients,

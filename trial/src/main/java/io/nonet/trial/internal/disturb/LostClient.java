@@ -1,14 +1,14 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 
 /** Cuts the power of a client until the jobs run elsewhere. */
-final class LostClient implements Disturber {
+final class LostClient implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+        return Impact.of(Kind.CRASH, DisturbanceEffect.HITS_CLIENT, DisturbanceEffect.TAKES_CLIENT_AWAY);
     }
 
     @Override
@@ -17,7 +17,7 @@ final class LostClient implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        ClientFaults.untilReplaced(stage, stage.faults::powerCut, stage.comeback::awaitRequestsWithout);
+    public void run(RoundContext context) {
+        ClientFaults.untilReplaced(context, context.faults::powerCut, context.recovery::awaitRequestsWithout);
     }
 }

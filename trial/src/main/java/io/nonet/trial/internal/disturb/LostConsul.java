@@ -5,25 +5,25 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation.WithoutConsul;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Sighting.WithoutConsul;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Kills Consul for longer than templates retry: all agents, the servers first, so that Nonet's clients keep the instances that they know. */
-final class LostConsul implements Disturber {
+final class LostConsul implements DisturbanceAction {
     /** 13 attempts take 4 s. The rest is for tasks that ask Consul themselves. */
     private static final Duration FOR_CONSUL = Duration.ofSeconds(15);
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.OUTAGE, Trait.ENDS_TASKS);
+        return Impact.of(Kind.OUTAGE, DisturbanceEffect.ENDS_TASKS);
     }
 
     @Override
@@ -37,37 +37,38 @@ final class LostConsul implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
-        return Occasion.ofTemplate(group, TemplateBlock::readsConsul, "ends its task if Consul is away for minutes")
-                .map(Occasion::toOffer);
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
+        return SelectionReason.ofTemplate(
+                        group, TemplateBlock::readsConsul, "ends its task if Consul is away for minutes")
+                .map(SelectionReason::toOffer);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessConsulIsUsed(groups);
+        return DisturbanceAction.unlessConsulIsUsed(groups);
     }
 
     @Override
-    public void run(Stage stage) {
-        List<LiveTemplate> templates = LiveTemplate.in(stage, stage.victims.aimAt(any -> true)).stream()
+    public void run(RoundContext context) {
+        List<LiveTemplate> templates = LiveTemplate.in(context, context.victims.aimAt(any -> true)).stream()
                 .filter(one -> one.block().readsConsul())
                 .toList();
-        Topology topology = stage.cluster.topology();
-        topology.nodes().forEach(stage.victims::disturbs);
+        Topology topology = context.cluster.topology();
+        topology.nodes().forEach(context.victims::disturbs);
         List<Fault> kills = Stream.concat(topology.consulServers().stream(), topology.nomadClients().stream())
                 .distinct()
                 .<Fault>map(node -> new ProcessFault(node.name(), Service.CONSUL, ProcessFault.Action.KILL))
                 .toList();
-        stage.faults.withFaults(kills, "Consul was killed on all servers and clients", () -> {
-            long since = stage.cluster.timeline().nanos();
-            LongOutage.await(stage, templates, "Consul", FOR_CONSUL, ShortTimers.OF_CONSUL);
+        context.faults.withFaults(kills, "Consul was killed on all servers and clients", () -> {
+            long since = context.cluster.timeline().nanos();
+            LongOutage.await(context, templates, "Consul", FOR_CONSUL, ShortTimers.OF_CONSUL);
             WithoutConsul time =
-                    new WithoutConsul(since, stage.cluster.timeline().nanos());
-            stage.jobs.all.forEach(job -> stage.notes.saw(job, time));
+                    new WithoutConsul(since, context.cluster.timeline().nanos());
+            context.jobs.all.forEach(job -> context.notes.saw(job, time));
         });
-        stage.faults.checkErrors().stream()
+        context.faults.checkErrors().stream()
                 .findFirst()
-                .ifPresent(error -> stage.jobs.all.forEach(job -> stage.notes.notShown(
+                .ifPresent(error -> context.jobs.all.forEach(job -> context.notes.notShown(
                         job,
                         "your check failed while Consul was down, and Nonet cannot tell whether the check itself needs Consul ("
                                 + error + ")")));

@@ -4,10 +4,10 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,12 +15,12 @@ import java.util.Optional;
 final class LostConsulAgent implements AgentLoss {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.INDIRECT, Trait.HITS_CLIENT);
+        return Impact.of(Kind.INDIRECT, DisturbanceEffect.HITS_CLIENT);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessConsulIsUsed(groups);
+        return DisturbanceAction.unlessConsulIsUsed(groups);
     }
 
     @Override
@@ -29,16 +29,16 @@ final class LostConsulAgent implements AgentLoss {
     }
 
     @Override
-    public Victim pick(Stage stage) {
-        String client = stage.victims.pickClient(any -> true).name();
+    public Victim pick(RoundContext context) {
+        String client = context.victims.pickClient(any -> true).name();
         return new Victim(
                 new ProcessFault(client, Service.CONSUL, ProcessFault.Action.KILL),
-                () -> stage.waits.forCluster(
+                () -> context.waits.forCluster(
                         "Consul reports " + client + " as failed",
-                        stage.jobs.timers.recovery(),
-                        Waits.that(() -> stage.cluster.topology().consulServers().stream()
+                        context.jobs.timers.recovery(),
+                        Waits.that(() -> context.cluster.topology().consulServers().stream()
                                 .filter(server -> !server.name().equals(client))
-                                .flatMap(server -> stage.cluster.consul(server).agent().members().stream())
+                                .flatMap(server -> context.cluster.consul(server).agent().members().stream())
                                 .noneMatch(member -> member.name().equals(client) && member.isAlive()))));
     }
 }

@@ -4,18 +4,18 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Optional;
 
 /** Cuts the power of all clients in a datacenter until the jobs run elsewhere. The servers stay. */
-final class LostDatacenter implements Disturber {
+final class LostDatacenter implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.CRASH, Trait.HITS_DATACENTER);
+        return Impact.of(Kind.CRASH, DisturbanceEffect.HITS_DATACENTER);
     }
 
     @Override
@@ -28,9 +28,9 @@ final class LostDatacenter implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        Topology topology = stage.cluster.topology();
-        String datacenter = topology.datacenter(stage.victims.pickClient(any -> true));
+    public void run(RoundContext context) {
+        Topology topology = context.cluster.topology();
+        String datacenter = topology.datacenter(context.victims.pickClient(any -> true));
         List<NodeSpec> clients = topology.nodesIn(datacenter).stream()
                 .filter(node -> node.is(Role.NOMAD_CLIENT))
                 .toList();
@@ -38,16 +38,16 @@ final class LostDatacenter implements Disturber {
             throw new InconclusiveException("Clients of datacenter " + datacenter
                     + " are servers, too, which must stay. Try this with --layout nine.");
         }
-        clients.forEach(stage.victims::disturbs);
+        clients.forEach(context.victims::disturbs);
         Away away = new Away("datacenter " + datacenter, clients);
-        ClientFaults.awaitHeartbeats(stage, away);
-        stage.faults.withFaults(
-                clients.stream().map(stage.faults::powerCut).toList(),
+        ClientFaults.awaitHeartbeats(context, away);
+        context.faults.withFaults(
+                clients.stream().map(context.faults::powerCut).toList(),
                 "the clients of " + away.name() + " lost their power",
                 () -> {
-                    ClientFaults.awaitReplaced(stage, away);
-                    stage.comeback.awaitRequestsWithout(away);
-                    stage.faults.hold();
+                    ClientFaults.awaitReplaced(context, away);
+                    context.recovery.awaitRequestsWithout(away);
+                    context.faults.hold();
                 });
     }
 }

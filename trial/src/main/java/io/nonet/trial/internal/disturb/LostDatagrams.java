@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Loses some of the UDP datagrams between a client and all other nodes. */
-final class LostDatagrams implements Disturber {
+final class LostDatagrams implements DisturbanceAction {
     private static final int LOSS_PERCENT = 30;
 
     @Override
@@ -27,13 +27,13 @@ final class LostDatagrams implements Disturber {
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessConsulIsUsed(groups);
+        return DisturbanceAction.unlessConsulIsUsed(groups);
     }
 
     @Override
-    public void run(Stage stage) {
-        Partition links = ClientFaults.links(stage, stage.victims.pickClient(any -> true));
+    public void run(RoundContext context) {
+        Partition links = ClientFaults.links(context, context.victims.pickClient(any -> true));
         Scope datagrams = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
-        stage.faults.withClusterFault(NetworkFault.of(links, datagrams, new Effect.Loss(LOSS_PERCENT)), () -> {});
+        context.faults.withClusterFault(NetworkFault.of(links, datagrams, new Effect.Loss(LOSS_PERCENT)), () -> {});
     }
 }

@@ -20,7 +20,7 @@ record LostLeader(Agent agent) implements AgentLoss {
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return agent == Agent.CONSUL ? Disturber.unlessConsulIsUsed(groups) : Optional.empty();
+        return agent == Agent.CONSUL ? DisturbanceAction.unlessConsulIsUsed(groups) : Optional.empty();
     }
 
     @Override
@@ -29,11 +29,11 @@ record LostLeader(Agent agent) implements AgentLoss {
     }
 
     @Override
-    public Victim pick(Stage stage) {
-        AgentSystem system = LeaderFaults.system(stage, agent);
-        NodeSpec leader = LeaderFaults.leader(stage, system);
+    public Victim pick(RoundContext context) {
+        AgentSystem system = LeaderFaults.system(context, agent);
+        NodeSpec leader = LeaderFaults.leader(context, system);
         return new Victim(
                 new ProcessFault(leader.name(), system.service(), ProcessFault.Action.KILL),
-                LeaderFaults.election(stage, system, leader));
+                LeaderFaults.election(context, system, leader));
     }
 }

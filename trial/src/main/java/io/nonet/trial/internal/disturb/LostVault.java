@@ -5,28 +5,28 @@ import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Kills Vault for longer than templates try to read their secrets again. */
-final class LostVault implements Disturber {
+final class LostVault implements DisturbanceAction {
     /** A lease, and 13 attempts, in each of which Vault's client library tries three times within 4.5 s; and a margin. */
     private static final Duration FOR_VAULT = Duration.ofSeconds(80);
 
     @Override
     public Impact impact() {
-        return Impact.of(Kind.INDIRECT, Trait.ENDS_TASKS);
+        return Impact.of(Kind.INDIRECT, DisturbanceEffect.ENDS_TASKS);
     }
 
     @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
-        return Disturber.unlessAny(groups, Group::usesVault, "no task uses Vault");
+        return DisturbanceAction.unlessAny(groups, Group::usesVault, "no task uses Vault");
     }
 
     @Override
@@ -40,31 +40,32 @@ final class LostVault implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
-        return Occasion.ofTemplate(group, TemplateBlock::readsVault, "ends its task if Vault is away for minutes")
-                .map(Occasion::toOffer);
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
+        return SelectionReason.ofTemplate(
+                        group, TemplateBlock::readsVault, "ends its task if Vault is away for minutes")
+                .map(SelectionReason::toOffer);
     }
 
     @Override
-    public void run(Stage stage) {
-        Engines engines = new Engines(stage.cluster.vault().client().mounts());
-        List<Group> groups = stage.victims.aimAt(Group::usesVault);
-        List<LiveTemplate> templates = LiveTemplate.in(stage, groups).stream()
+    public void run(RoundContext context) {
+        Engines engines = new Engines(context.cluster.vault().client().mounts());
+        List<Group> groups = context.victims.aimAt(Group::usesVault);
+        List<LiveTemplate> templates = LiveTemplate.in(context, groups).stream()
                 .filter(one -> !one.secrets(engines).isEmpty())
                 .toList();
-        stage.faults.withFaults(
+        context.faults.withFaults(
                 List.of(new ProcessFault(
-                        stage.cluster.vault().machine().node().name(), Service.VAULT, ProcessFault.Action.KILL)),
+                        context.cluster.vault().machine().node().name(), Service.VAULT, ProcessFault.Action.KILL)),
                 "Vault was killed",
                 () -> {
-                    LongOutage.await(stage, templates, "Vault", FOR_VAULT, ShortTimers.OF_VAULT);
+                    LongOutage.await(context, templates, "Vault", FOR_VAULT, ShortTimers.OF_VAULT);
                     groups.stream()
-                            .map(stage.jobs::of)
+                            .map(context.jobs::of)
                             .filter(job -> templates.stream()
                                     .noneMatch(
                                             one -> one.job().equals(job) && ShortTimers.failedReads(one.client()) > 0))
                             .forEach(
-                                    job -> stage.notes.notShown(
+                                    job -> context.notes.notShown(
                                             job,
                                             "no template of a running task asked for a key-value secret at a fixed path, and other leases and tokens last longer"));
                 });

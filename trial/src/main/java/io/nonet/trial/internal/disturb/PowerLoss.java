@@ -9,8 +9,8 @@ import java.util.List;
 final class PowerLoss {
     private PowerLoss() {}
 
-    static List<Task> tasksOn(Stage stage, List<NodeSpec> nodes) {
-        return stage.jobs.all.stream()
+    static List<Task> tasksOn(RoundContext context, List<NodeSpec> nodes) {
+        return context.jobs.all.stream()
                 .flatMap(job -> nodes.stream()
                         .flatMap(node -> job.running.runningOn(node).stream())
                         .flatMap(one -> Task.of(job.running.nomad(), one.id()).stream()))
@@ -19,13 +19,14 @@ final class PowerLoss {
     }
 
     /** Until a client reports, the servers call its dead tasks running. */
-    static void awaitNews(Stage stage, List<Task> before) {
-        stage.waits.until(
-                "Nomad knows that the tasks have ended", stage.jobs.timers.recovery(), Waits.that(() -> before.stream()
-                        .allMatch(task -> {
-                            Task now = task.reload();
-                            return now.allocation().isEnded()
-                                    || !now.state().events().equals(task.state().events());
-                        })));
+    static void awaitNews(RoundContext context, List<Task> before) {
+        context.waits.until(
+                "Nomad knows that the tasks have ended",
+                context.jobs.timers.recovery(),
+                Waits.that(() -> before.stream().allMatch(task -> {
+                    Task now = task.reload();
+                    return now.allocation().isEnded()
+                            || !now.state().events().equals(task.state().events());
+                })));
     }
 }

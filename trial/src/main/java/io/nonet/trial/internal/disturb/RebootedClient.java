@@ -2,28 +2,28 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
-import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Optional;
 
 /** Cuts the power of a client, which is back before Nomad has given it up. */
-final class RebootedClient implements Disturber {
+final class RebootedClient implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.ENDS_TASKS);
+        return Impact.of(Kind.CRASH, DisturbanceEffect.HITS_CLIENT, DisturbanceEffect.ENDS_TASKS);
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
         if (group.isSystem() && !group.isBatch()) {
-            return Optional.of(
-                    Occasion.toRun("nothing reschedules an instance of " + group + " that its client cannot restore"));
+            return Optional.of(SelectionReason.toRun(
+                    "nothing reschedules an instance of " + group + " that its client cannot restore"));
         }
-        return Occasion.ofStart(group).map(Occasion::toRun);
+        return SelectionReason.ofStart(group).map(SelectionReason::toRun);
     }
 
     @Override
@@ -32,10 +32,10 @@ final class RebootedClient implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        NodeSpec client = stage.victims.pickClient(any -> true);
-        List<Task> before = PowerLoss.tasksOn(stage, List.of(client));
-        stage.faults.withFault(stage.faults.powerCut(client), () -> {});
-        PowerLoss.awaitNews(stage, before);
+    public void run(RoundContext context) {
+        NodeSpec client = context.victims.pickClient(any -> true);
+        List<Task> before = PowerLoss.tasksOn(context, List.of(client));
+        context.faults.withFault(context.faults.powerCut(client), () -> {});
+        PowerLoss.awaitNews(context, before);
     }
 }

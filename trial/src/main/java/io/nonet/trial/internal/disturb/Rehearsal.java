@@ -19,8 +19,8 @@ import io.nonet.trial.internal.change.StoredState;
 import io.nonet.trial.internal.git.TemporaryFolder;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Sighting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -52,9 +52,9 @@ public final class Rehearsal implements AutoCloseable {
     Optional<Lookups> lookups = Optional.empty();
 
     /** The step of the change that has failed. */
-    Optional<Sighting.StepFailed> failure = Optional.empty();
+    Optional<JobObservation.StepFailed> failure = Optional.empty();
 
-    Optional<Sighting.StepFailed> failureOfWayBack = Optional.empty();
+    Optional<JobObservation.StepFailed> failureOfWayBack = Optional.empty();
 
     private final List<Difference> made;
     private final Story story;
@@ -64,7 +64,7 @@ public final class Rehearsal implements AutoCloseable {
     record Changed(NodeSpec node, Agent agent, long nanos) {}
 
     /** Stands for its rounds while a trial is planned. */
-    record Unplanned() implements Disturber {
+    record Unplanned() implements DisturbanceAction {
         @Override
         public Impact impact() {
             return ChangeRollout.IMPACT;
@@ -86,7 +86,7 @@ public final class Rehearsal implements AutoCloseable {
         }
 
         @Override
-        public void run(Stage stage) {
+        public void run(RoundContext context) {
             throw new IllegalStateException("only a rehearsal has a change");
         }
     }
@@ -127,29 +127,29 @@ public final class Rehearsal implements AutoCloseable {
         story.step("read what the cluster has stored", state::remember);
     }
 
-    public Disturber withoutChange() {
+    public DisturbanceAction withoutChange() {
         return new WithoutChange(this);
     }
 
     /** The round of the change, given the ids of the findings that the round without it has led to. */
-    public Disturber rollout(List<String> findings) {
+    public DisturbanceAction rollout(List<String> findings) {
         failedBefore = List.copyOf(findings);
         return new ChangeRollout(this);
     }
 
     /** Empty if no agent has got the change. */
-    public Optional<Disturber> wayBack() {
+    public Optional<DisturbanceAction> wayBack() {
         return changed.isEmpty() ? Optional.empty() : Optional.of(new WayBack(this));
     }
 
     /** Why the change is not safe, if a step has shown that. It stands even if the cluster then cannot be asked about the jobs. */
     public Optional<String> failure() {
-        return failure.map(Sighting.StepFailed::words);
+        return failure.map(JobObservation.StepFailed::words);
     }
 
     /** The same for the way back. */
     public Optional<String> failureOfWayBack() {
-        return failureOfWayBack.map(Sighting.StepFailed::words);
+        return failureOfWayBack.map(JobObservation.StepFailed::words);
     }
 
     /** The differences that the cluster gets. */

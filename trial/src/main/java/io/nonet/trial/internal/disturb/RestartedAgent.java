@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Restarts a client's Nomad agent, as each upgrade does. It takes over the running tasks, and renders their templates again. */
-final class RestartedAgent implements Disturber {
+final class RestartedAgent implements DisturbanceAction {
     private static final Duration TO_RENDER = Duration.ofSeconds(3);
 
     /** Nomad's usual splay, and more. */
     private static final Duration LONGEST_SPLAY = Duration.ofSeconds(15);
 
     @Override
-    public Disturber on(Setup setup) {
+    public DisturbanceAction on(Setup setup) {
         return setup.jobs().groups().stream()
                         .flatMap(group ->
                                 ClientProperties.allowing(setup.cluster().topology(), group.block()).stream())
@@ -40,13 +40,13 @@ final class RestartedAgent implements Disturber {
     }
 
     @Override
-    public Optional<Occasion> occasion(Group group, Members all) {
-        return Occasion.ofTemplate(
+    public Optional<SelectionReason> selectionReason(Group group, Members all) {
+        return SelectionReason.ofTemplate(
                         group,
                         template -> template.tellsItsTask() && template.differsEachTime(),
                         "has another text each time")
-                .or(() -> Occasion.ofStart(group))
-                .map(Occasion::toRun);
+                .or(() -> SelectionReason.ofStart(group))
+                .map(SelectionReason::toRun);
     }
 
     @Override
@@ -55,20 +55,20 @@ final class RestartedAgent implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        restart(stage, stage.victims.pickClient(any -> true));
+    public void run(RoundContext context) {
+        restart(context, context.victims.pickClient(any -> true));
     }
 
-    static void restart(Stage stage, NodeSpec client) {
-        Duration splay = stage.jobs.groups().stream()
+    static void restart(RoundContext context, NodeSpec client) {
+        Duration splay = context.jobs.groups().stream()
                 .flatMap(group -> group.block().templates().stream())
                 .filter(TemplateBlock::tellsItsTask)
                 .map(TemplateBlock::longestDelay)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         Duration toTell = Collections.min(List.of(splay, LONGEST_SPLAY)).plus(TO_RENDER);
-        stage.faults.withFault(
+        context.faults.withFault(
                 new ProcessFault(client.name(), Service.NOMAD, ProcessFault.Action.RESTART),
-                () -> stage.waits.hold("the agent has had time to render the templates again", toTell));
+                () -> context.waits.hold("the agent has had time to render the templates again", toTell));
     }
 }

@@ -17,18 +17,18 @@ import java.util.Optional;
  *
  * @param hasChange whether they get the change. Without it the steps are the same
  */
-record Restarts(Stage stage, ChangeSteps steps, Rehearsal rehearsal, boolean hasChange) {
+record Restarts(RoundContext context, ChangeSteps steps, Rehearsal rehearsal, boolean hasChange) {
     /** Returns what it had to leave out. */
     List<String> run() {
         List<String> leftOut = new ArrayList<>();
         if (rehearsal.needsNomadFirst()) {
-            rollOut(stage.cluster.nomadSystem(), leftOut);
+            rollOut(context.cluster.nomadSystem(), leftOut);
             steps.startAnew();
-            rollOut(stage.cluster.consulSystem(), leftOut);
+            rollOut(context.cluster.consulSystem(), leftOut);
         } else {
-            stage.cluster.systems().forEach(system -> rollOut(system, leftOut));
+            context.cluster.systems().forEach(system -> rollOut(system, leftOut));
         }
-        for (AgentSystem system : stage.cluster.systems()) {
+        for (AgentSystem system : context.cluster.systems()) {
             if (rehearsal.change.agents().changesVersion(system.agent())) {
                 steps.take(
                         "restart " + system.agent().title() + "'s leader, so that there is an election",
@@ -57,7 +57,7 @@ record Restarts(Stage stage, ChangeSteps steps, Rehearsal rehearsal, boolean has
             steps.take(what, () -> {
                 if (hasChange) {
                     rehearsal.changed.add(new Rehearsal.Changed(
-                            node, agent, stage.cluster.timeline().nanos()));
+                            node, agent, context.cluster.timeline().nanos()));
                     rehearsal.agents.prepare(node, agent, rehearsal.today, rehearsal.next);
                 }
                 return restart(node, agent, left.stream().anyMatch(other -> other.is(agent.servers())));

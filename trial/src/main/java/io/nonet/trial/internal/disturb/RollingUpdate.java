@@ -1,24 +1,24 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Trait;
 
 /** Rolls out a new version of one job after the other. */
-final class RollingUpdate implements Disturber {
+final class RollingUpdate implements DisturbanceAction {
     @Override
     public Impact impact() {
-        return Impact.of(Kind.GRACEFUL, Trait.UPDATES);
+        return Impact.of(Kind.GRACEFUL, DisturbanceEffect.UPDATES);
     }
 
     @Override
-    public void run(Stage stage) {
-        for (TrialJob job : stage.victims.aimAt(any -> true).stream()
-                .map(stage.jobs::of)
+    public void run(RoundContext context) {
+        for (TrialJob job : context.victims.aimAt(any -> true).stream()
+                .map(context.jobs::of)
                 .distinct()
                 .toList()) {
-            JobUpdate.ofMeta(stage, job).await(false);
+            JobUpdate.ofMeta(context, job).await(false);
         }
     }
 }

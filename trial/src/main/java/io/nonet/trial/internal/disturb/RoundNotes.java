@@ -3,10 +3,10 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.observe.CheckRuns;
 import io.nonet.trial.internal.round.BadRelease;
+import io.nonet.trial.internal.round.JobObservation;
+import io.nonet.trial.internal.round.JobObservation.Missed;
 import io.nonet.trial.internal.round.Phase;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Sighting.Missed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.Map;
 /** What a disturbance has seen: that it took effect, and what only it can tell about the jobs. */
 public final class RoundNotes {
     private final CheckRuns check;
-    private final Map<TrialJob, List<Sighting>> sightings = new HashMap<>();
+    private final Map<TrialJob, List<JobObservation>> observations = new HashMap<>();
     private final List<String> evidence = new ArrayList<>();
     private final Map<ServiceProbe, String> failing = new HashMap<>();
 
@@ -29,18 +29,18 @@ public final class RoundNotes {
         this.check = check;
     }
 
-    public void saw(TrialJob job, Sighting sighting) {
-        sightings.computeIfAbsent(job, any -> new ArrayList<>()).add(sighting);
+    public void saw(TrialJob job, JobObservation observation) {
+        observations.computeIfAbsent(job, any -> new ArrayList<>()).add(observation);
     }
 
     /** The same for what it saw when a wait for the job ran out. */
-    void waitedInVain(TrialJob job, Sighting sighting) {
-        saw(job, sighting);
+    void waitedInVain(TrialJob job, JobObservation observation) {
+        saw(job, observation);
         hasWaitedInVain = true;
     }
 
-    public List<Sighting> sightings(TrialJob job) {
-        return sightings.getOrDefault(job, List.of()).stream().distinct().toList();
+    public List<JobObservation> observations(TrialJob job) {
+        return observations.getOrDefault(job, List.of()).stream().distinct().toList();
     }
 
     void saw(TrialJob job, BadRelease release) {

@@ -6,8 +6,8 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.JobObservation.Sealed;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.Sealed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,28 +23,31 @@ final class SealedVault {
     private SealedVault() {}
 
     /** @param action makes Nomad start new instances */
-    static void during(Stage stage, Runnable action) {
-        Set<String> old = stage.jobs.all.stream()
+    static void during(RoundContext context, Runnable action) {
+        Set<String> old = context.jobs.all.stream()
                 .flatMap(job -> job.running.allocations().stream())
                 .map(Allocation::id)
                 .collect(Collectors.toSet());
-        stage.faults.during(new SealFault(stage.cluster.vault().machine().node().name()), () -> {
-            action.run();
-            List<TrialJob> hit = stage.jobs.groups().stream()
-                    .filter(group -> group.usesVault() && !stage.victims.spared(group))
-                    .map(stage.jobs::of)
-                    .distinct()
-                    .toList();
-            stage.waits.until("new instances need their tokens", Waits.RECOVERY, Waits.that(() -> hit.stream()
-                    .allMatch(job -> withoutToken(job, old).isPresent()
-                            || !job.unplaced().isEmpty())));
-            stage.waits.hold("Vault was sealed for " + AFTER_THE_FIRST.toSeconds() + " s more", AFTER_THE_FIRST);
-            for (TrialJob job : hit) {
-                Optional<Allocation> waiting = withoutToken(job, old);
-                stage.notes.saw(job, new Sealed(waiting.isPresent(), wereKilled(job.running.allocations(), old)));
-                waiting.ifPresent(one -> stage.notes.tookEffect(Phrases.name(one) + " got no token"));
-            }
-        });
+        context.faults.during(
+                new SealFault(context.cluster.vault().machine().node().name()), () -> {
+                    action.run();
+                    List<TrialJob> hit = context.jobs.groups().stream()
+                            .filter(group -> group.usesVault() && !context.victims.spared(group))
+                            .map(context.jobs::of)
+                            .distinct()
+                            .toList();
+                    context.waits.until("new instances need their tokens", Waits.RECOVERY, Waits.that(() -> hit.stream()
+                            .allMatch(job -> withoutToken(job, old).isPresent()
+                                    || !job.unplaced().isEmpty())));
+                    context.waits.hold(
+                            "Vault was sealed for " + AFTER_THE_FIRST.toSeconds() + " s more", AFTER_THE_FIRST);
+                    for (TrialJob job : hit) {
+                        Optional<Allocation> waiting = withoutToken(job, old);
+                        context.notes.saw(
+                                job, new Sealed(waiting.isPresent(), wereKilled(job.running.allocations(), old)));
+                        waiting.ifPresent(one -> context.notes.tookEffect(Phrases.name(one) + " got no token"));
+                    }
+                });
     }
 
     /** Whether Nomad has killed new instances: see {@link io.nonet.topology.VersionFacts#FAILED_LOGIN_KILLS}. */

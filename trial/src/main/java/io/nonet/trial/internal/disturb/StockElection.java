@@ -22,26 +22,26 @@ final class StockElection {
     /** With the default, a follower waits at least 5 s for its leader. */
     private static final Duration SHORTEST = Duration.ofSeconds(4);
 
-    private final Stage stage;
+    private final RoundContext context;
     private final Cluster cluster;
     private final AgentSystem consul;
     private final long begin;
 
     /** Call it just before the leader is hit. */
-    StockElection(Stage stage) {
-        this.stage = stage;
-        this.cluster = stage.cluster;
+    StockElection(RoundContext context) {
+        this.context = context;
+        this.cluster = context.cluster;
         this.consul = cluster.consulSystem();
-        stage.faults.afterwards(() -> restore(consul.servers()));
-        stage.story.step(
+        context.faults.afterwards(() -> restore(consul.servers()));
+        context.story.step(
                 "give Consul's servers their default timers", () -> Parallel.forEach(consul.servers(), this::slowDown));
         this.begin = cluster.timeline().nanos();
     }
 
     /** A job that only registers services cannot tell how long an election takes: its own agent runs its checks. */
-    static boolean isNeeded(Stage stage) {
-        return stage.jobs.groups().stream().anyMatch(Group::callsConsul)
-                && KnownDifference.CONSUL_MULTIPLIER.holdsOn(stage.cluster.timeline());
+    static boolean isNeeded(RoundContext context) {
+        return context.jobs.groups().stream().anyMatch(Group::callsConsul)
+                && KnownDifference.CONSUL_MULTIPLIER.holdsOn(context.cluster.timeline());
     }
 
     private void slowDown(NodeSpec server) {
@@ -57,7 +57,7 @@ final class StockElection {
     /** Call it once these servers have a new leader. The old one would else return with shorter timers than theirs, and depose that. */
     void end(List<NodeSpec> others) {
         if (cluster.timeline().since(begin).compareTo(SHORTEST) < 0) {
-            stage.jobs.all.forEach(job -> stage.notes.notShown(
+            context.jobs.all.forEach(job -> context.notes.notShown(
                     job, "this Consul does not reload its timers. Give the cluster raft-multiplier: 5"));
         }
         restore(others);

@@ -6,16 +6,16 @@ import io.nonet.jobs.internal.model.JobChanges;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation.Planned;
+import io.nonet.trial.internal.round.JobObservation.PromotedByHand;
+import io.nonet.trial.internal.round.JobObservation.Replaced;
+import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phase;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.Planned;
-import io.nonet.trial.internal.round.Sighting.PromotedByHand;
-import io.nonet.trial.internal.round.Sighting.Replaced;
-import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,12 +26,13 @@ import java.util.Optional;
  *
  * @param kind {@link Kind#OUTAGE} if the version that runs does not work, so that the other only has to come back
  */
-public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
+public record VersionSwitch(boolean isRelease, Kind kind) implements DisturbanceAction {
     @Override
     public Impact impact() {
         return isRelease
-                ? Impact.of(kind, Trait.UPDATES, Trait.CHANGES_FILE)
-                : Impact.of(kind, Trait.UPDATES, Trait.CHANGES_FILE, Trait.GOES_BACK);
+                ? Impact.of(kind, DisturbanceEffect.UPDATES, DisturbanceEffect.CHANGES_FILE)
+                : Impact.of(
+                        kind, DisturbanceEffect.UPDATES, DisturbanceEffect.CHANGES_FILE, DisturbanceEffect.GOES_BACK);
     }
 
     @Override
@@ -40,76 +41,76 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
-        for (TrialJob job : stage.jobs.all) {
-            TrialJob other = stage.jobs.otherVersion(job).orElseThrow();
+    public void run(RoundContext context) {
+        for (TrialJob job : context.jobs.all) {
+            TrialJob other = context.jobs.otherVersion(job).orElseThrow();
             if (other.spec().equals(job.spec())) {
                 continue;
             }
             // Nobody would go on with a release of which one part has failed.
-            if (isRelease && stage.notes.isHopeless()) {
-                stage.notes.notShown(job, "its new version was not rolled out, since that of another job had failed");
+            if (isRelease && context.notes.isHopeless()) {
+                context.notes.notShown(job, "its new version was not rolled out, since that of another job had failed");
                 continue;
             }
-            rollOut(stage, job);
-            stage.notes.saw(job, new Replaced(other.groups, stage.setup.service()));
+            rollOut(context, job);
+            context.notes.saw(job, new Replaced(other.groups, context.setup.service()));
         }
     }
 
-    private void rollOut(Stage stage, TrialJob job) {
+    private void rollOut(RoundContext context, TrialJob job) {
         String which = isRelease ? "new" : "old";
-        Canaries canaries = new Canaries(stage, job);
-        long begin = now(stage);
+        Canaries canaries = new Canaries(context, job);
+        long begin = now(context);
         JobUpdate update =
-                isRelease ? release(stage, job) : JobUpdate.submit(stage, job, job.spec(), "the old version");
+                isRelease ? release(context, job) : JobUpdate.submit(context, job, job.spec(), "the old version");
         Duration each = Collections.max(List.of(update.limitOfOne(), job.startLimit));
-        stage.notes.tookEffect("Nomad rolled out the " + which + " version of job " + job.id());
+        context.notes.tookEffect("Nomad rolled out the " + which + " version of job " + job.id());
         Outlook outlook = new Outlook(job, update::runs, each);
         Optional<String> problem = update.awaitEnd(each.plus(Polling.SOON), () -> {
             if (update.deployment().filter(canaries::seesPromotion).isPresent()) {
-                stage.notes.begins(job, new Phase("while the canaries ran", begin));
-                begin(stage, job, "after their promotion");
+                context.notes.begins(job, new Phase("while the canaries ran", begin));
+                begin(context, job, "after their promotion");
             }
             return update.whyNeverHealthy(outlook)
                     .map(words -> "The " + which + " version does not get healthy: " + words);
         });
         update.deployment().ifPresent(canaries::count);
-        if (stage.notes.phases(job).isEmpty()) {
-            stage.notes.begins(job, new Phase("during the rollout", begin));
+        if (context.notes.phases(job).isEmpty()) {
+            context.notes.begins(job, new Phase("during the rollout", begin));
         }
         if (update.wasPromotedByHand()) {
-            stage.notes.saw(job, new PromotedByHand());
+            context.notes.saw(job, new PromotedByHand());
         }
         problem.ifPresentOrElse(
                 words -> {
-                    stage.notes.waitedInVain(
+                    context.notes.waitedInVain(
                             job, new UnfinishedUpdate(words + whatFollows(job, update) + outlook.lastAnswers(), false));
-                    stage.notes.givesUp();
+                    context.notes.givesUp();
                 },
-                () -> begin(stage, job, "when all instances had the " + which + " version"));
+                () -> begin(context, job, "when all instances had the " + which + " version"));
     }
 
     /** Submits the new version, and notes what that changes. */
-    private static JobUpdate release(Stage stage, TrialJob job) {
+    private static JobUpdate release(RoundContext context, TrialJob job) {
         JobSpec before = JobUpdate.registered(job);
         JobPlan plan = job.running.nomad().jobs().plan(job.spec());
-        JobUpdate update = JobUpdate.submit(stage, job, job.spec(), "the new version");
+        JobUpdate update = JobUpdate.submit(context, job, job.spec(), "the new version");
         List<String> changes = JobChanges.between(before, JobUpdate.registered(job));
         if (changes.isEmpty()) {
-            stage.notes.notShown(
+            context.notes.notShown(
                     job, "its two files differ only in what Nomad takes for granted, so nothing was rolled out");
         } else {
-            stage.notes.saw(job, new Planned(PlanWords.of(changes, plan)));
+            context.notes.saw(job, new Planned(PlanWords.of(changes, plan)));
         }
         return update;
     }
 
-    private static void begin(Stage stage, TrialJob job, String phase) {
-        stage.notes.begins(job, new Phase(phase, now(stage)));
+    private static void begin(RoundContext context, TrialJob job, String phase) {
+        context.notes.begins(job, new Phase(phase, now(context)));
     }
 
-    private static long now(Stage stage) {
-        return stage.cluster.timeline().nanos();
+    private static long now(RoundContext context) {
+        return context.cluster.timeline().nanos();
     }
 
     /** What Nomad would do about a release that is stuck. */

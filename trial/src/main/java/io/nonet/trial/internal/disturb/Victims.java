@@ -74,10 +74,9 @@ public final class Victims {
      * The next group for a disturbance that hits one at a time. Unless the user has named a service, it aims only at the groups for which it
      * runs by default, if there are any.
      */
-    Optional<Group> next(Disturber disturber, Predicate<Group> which) {
-        Predicate<Group> callsForIt = group -> disturber
-                .occasion(group, new Members(jobs.groups()))
-                .filter(Occasion::isDefault)
+    Optional<Group> next(DisturbanceAction action, Predicate<Group> which) {
+        Predicate<Group> callsForIt = group -> action.selectionReason(group, new Members(jobs.groups()))
+                .filter(SelectionReason::isDefault)
                 .isPresent();
         boolean narrows = setup.service().isEmpty() && jobs.groups().stream().anyMatch(callsForIt);
         return aimAt(narrows ? callsForIt : which).stream().findFirst();

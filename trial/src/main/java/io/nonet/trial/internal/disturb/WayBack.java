@@ -9,53 +9,54 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Trait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** Takes a change back: by today's files, or by today's versions with the snapshot from before, since no agent can be downgraded with its data. */
-record WayBack(Rehearsal rehearsal) implements Disturber {
+record WayBack(Rehearsal rehearsal) implements DisturbanceAction {
     private static final String OF_SNAPSHOT =
             "all that Consul and Nomad have stored since the snapshot, and the folders of all allocations; every task starts again";
 
     @Override
     public Impact impact() {
         return rehearsal.isUpgrade()
-                ? Impact.of(Kind.OUTAGE, Trait.ENDS_TASKS, Trait.CUTS_ALL_POWER)
+                ? Impact.of(Kind.OUTAGE, DisturbanceEffect.ENDS_TASKS, DisturbanceEffect.CUTS_ALL_POWER)
                 : ChangeRollout.IMPACT;
     }
 
     @Override
-    public void run(Stage stage) {
-        ChangeSteps steps = new ChangeSteps(stage, rehearsal);
-        stage.notes.tookEffect("the agents got today's " + (rehearsal.isUpgrade() ? "versions" : "files") + " again");
+    public void run(RoundContext context) {
+        ChangeSteps steps = new ChangeSteps(context, rehearsal);
+        context.notes.tookEffect("the agents got today's " + (rehearsal.isUpgrade() ? "versions" : "files") + " again");
         if (rehearsal.isUpgrade()) {
-            bySnapshot(stage, steps);
-            stage.jobs.all.forEach(job -> stage.notes.saw(job, new Sighting.Restored()));
+            bySnapshot(context, steps);
+            context.jobs.all.forEach(job -> context.notes.saw(job, new JobObservation.Restored()));
         } else {
-            byFiles(stage, steps);
+            byFiles(context, steps);
         }
         steps.startAnew();
         steps.compareState();
-        TrialJob first = stage.jobs.all.get(0);
-        stage.jobs.all.forEach(job -> stage.notes.saw(job, new Sighting.FailsAnyway(rehearsal.failedBefore)));
-        stage.notes.saw(first, new Sighting.OutageOfWayBack(new ChangeOutage(stage, rehearsal.usualFailures).words()));
-        stage.notes.saw(
+        TrialJob first = context.jobs.all.get(0);
+        context.jobs.all.forEach(job -> context.notes.saw(job, new JobObservation.FailsAnyway(rehearsal.failedBefore)));
+        context.notes.saw(
+                first, new JobObservation.OutageOfWayBack(new ChangeOutage(context, rehearsal.usualFailures).words()));
+        context.notes.saw(
                 first,
-                new Sighting.WentBack(
+                new JobObservation.WentBack(
                         Optional.of(OF_SNAPSHOT).filter(any -> rehearsal.isUpgrade()), steps.taken, steps.failure()));
         rehearsal.failureOfWayBack = steps.failure();
         if (steps.failure().isPresent()) {
-            stage.notes.givesUp();
+            context.notes.givesUp();
         }
     }
 
-    private void byFiles(Stage stage, ChangeSteps steps) {
+    private void byFiles(RoundContext context, ChangeSteps steps) {
         List<Rehearsal.Changed> lastFirst = new ArrayList<>(rehearsal.changed);
         Collections.reverse(lastFirst);
         boolean isBroken = rehearsal.failure.isPresent();
@@ -71,7 +72,7 @@ record WayBack(Rehearsal rehearsal) implements Disturber {
                     () -> {
                         rehearsal.agents.prepare(node, agent, rehearsal.next, rehearsal.today);
                         if (dropsKey) {
-                            stage.cluster.shell(node).run("rm -f " + AgentRollout.keyrings(agent));
+                            context.cluster.shell(node).run("rm -f " + AgentRollout.keyrings(agent));
                         }
                         return isLast
                                 ? steps.restart(node, agent, false)
@@ -84,8 +85,8 @@ record WayBack(Rehearsal rehearsal) implements Disturber {
         rehearsal.agents.aimAt(rehearsal.today);
     }
 
-    private void bySnapshot(Stage stage, ChangeSteps steps) {
-        Cluster cluster = stage.cluster;
+    private void bySnapshot(RoundContext context, ChangeSteps steps) {
+        Cluster cluster = context.cluster;
         Operator operator = Operator.on(cluster).forced();
         steps.take(
                 "start all agents with today's versions and without their data",
@@ -93,14 +94,14 @@ record WayBack(Rehearsal rehearsal) implements Disturber {
                     rehearsal.changed.forEach(
                             one -> rehearsal.agents.prepare(one.node(), one.agent(), rehearsal.next, rehearsal.today));
                     rehearsal.agents.aimAt(rehearsal.today);
-                    cluster.topology().nodes().forEach(stage.victims::disturbs);
+                    cluster.topology().nodes().forEach(context.victims::disturbs);
                     operator.wipeNodes("all");
-                    stage.faults.restartRelay();
+                    context.faults.restartRelay();
                 }));
         steps.take(
                 "restore the snapshot from before the change",
                 () -> unlessStuck(() -> {
-                    cluster.topology().nodes().forEach(stage.victims::disturbs);
+                    cluster.topology().nodes().forEach(context.victims::disturbs);
                     operator.restoreSnapshot(Snapshots.ForeignJobs.STARTED, rehearsal.backup());
                 }));
     }

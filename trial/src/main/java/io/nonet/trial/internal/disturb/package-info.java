@@ -1,4 +1,4 @@
-/** The disturbances, each a {@link io.nonet.trial.internal.disturb.Disturber}, and the stage on which they act. */
+/** The disturbances, each a {@link io.nonet.trial.internal.disturb.DisturbanceAction}, and the context in which they run. */
 @NullMarked
 package io.nonet.trial.internal.disturb;
 

@@ -2,9 +2,9 @@ package io.nonet.trial.internal.facts;
 
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.JobObservation.BrokenCalls;
+import io.nonet.trial.internal.round.JobObservation.Conduct;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.Sighting.BrokenCalls;
-import io.nonet.trial.internal.round.Sighting.Conduct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,13 +5,13 @@ import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.CheckRecord.Run;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.JobObservation;
+import io.nonet.trial.internal.round.JobObservation.BrokenCalls;
+import io.nonet.trial.internal.round.JobObservation.WithoutConsul;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Sighting.BrokenCalls;
-import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.Trouble;
 import io.nonet.trial.internal.round.Troubles;
@@ -104,7 +104,7 @@ public final class CalmRound {
      */
     public boolean hasCallerHungAlone() {
         boolean hasHung = whole.jobs().stream()
-                .flatMap(job -> job.sightings().stream())
+                .flatMap(job -> job.observations().stream())
                 .flatMap(seen -> seen instanceof BrokenCalls calls ? calls.callers().stream() : Stream.empty())
                 .anyMatch(caller -> caller.requests() >= ENOUGH_REQUESTS
                         && caller.unanswered() == caller.requests()
@@ -181,7 +181,7 @@ public final class CalmRound {
                 job.substitutes(),
                 job.missingServices(),
                 job.findings(),
-                job.sightings().stream().map(this::calm).toList(),
+                job.observations().stream().map(this::calm).toList(),
                 job.unhealthy(),
                 Duration.ofNanos(Math.max(0, job.backAfter().toNanos() - troubledNanos)),
                 job.leftovers(),
@@ -190,10 +190,10 @@ public final class CalmRound {
                 job.phases());
     }
 
-    private Sighting calm(Sighting sighting) {
-        return sighting instanceof WithoutConsul time
+    private JobObservation calm(JobObservation observation) {
+        return observation instanceof WithoutConsul time
                 ? new WithoutConsul(troubled.calm(time.from()), troubled.calm(time.to()))
-                : sighting;
+                : observation;
     }
 
     private GroupRecord calm(GroupRecord seen) {

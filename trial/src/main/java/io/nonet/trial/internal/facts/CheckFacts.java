@@ -2,10 +2,10 @@ package io.nonet.trial.internal.facts;
 
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.CheckRecord.Run;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,7 +36,7 @@ public record CheckFacts(
                 Tolerance.checkMayFail(round.impact(), limits, round.members().all()),
                 limits.maxOutage().isEmpty() && errors(during).size() == during.size(),
                 limits,
-                !isOutage && after.isEmpty() && round.impact().has(Trait.MAKES_UP_VALUES));
+                !isOutage && after.isEmpty() && round.impact().has(DisturbanceEffect.MAKES_UP_VALUES));
     }
 
     public static List<String> errors(List<Run> runs) {

@@ -3,10 +3,10 @@ package io.nonet.trial.internal.facts;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.jobs.internal.model.EventType;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Span;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -47,7 +47,7 @@ public final class Downtime {
     private Downtime(GroupFacts owner, Span down) {
         this.owner = owner;
         this.down = down;
-        waitedForItsClient = owner.impact.has(Trait.TAKES_CLIENT_AWAY)
+        waitedForItsClient = owner.impact.has(DisturbanceEffect.TAKES_CLIENT_AWAY)
                 && !owner.seen.after().isEmpty()
                 && GroupRecord.clients(owner.seen.after()).equals(GroupRecord.clients(owner.seen.before()));
         begins.put(Long.MIN_VALUE, first());
@@ -68,7 +68,7 @@ public final class Downtime {
         boolean cameBack = facts.isSingle && facts.seen.hasHealthy() && !facts.seen.wasSpared();
         if (!cameBack
                 || facts.impact.kind() == Kind.OUTAGE
-                || facts.impact.has(Trait.BREAKS_RELEASE)
+                || facts.impact.has(DisturbanceEffect.BREAKS_RELEASE)
                 || facts.round.record.timeZero().isEmpty()) {
             return List.of();
         }
@@ -83,7 +83,7 @@ public final class Downtime {
         if (owner.impact.stopsInstances()) {
             return owner.group.shutdownDelay().isZero() ? Part.OTHER : Part.SHUTDOWN_DELAY;
         }
-        if (owner.impact.has(Trait.TAKES_CLIENT_AWAY)) {
+        if (owner.impact.has(DisturbanceEffect.TAKES_CLIENT_AWAY)) {
             return waitedForItsClient ? Part.CLIENT_AWAY : Part.HEARTBEAT;
         }
         return Part.OTHER;

@@ -5,12 +5,12 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import java.util.Collections;
 import java.util.List;
@@ -118,7 +118,7 @@ public final class GroupData {
 
     /** Whether storage could be the reason for a loss. It keeps no two instances alike, and a replica gets its records from its primary. */
     public boolean dependsOnStorage() {
-        return !round.impact().has(Trait.CUTS_PEERS)
+        return !round.impact().has(DisturbanceEffect.CUTS_PEERS)
                 && (written.isEmpty()
                         || !written.stream().allMatch(some -> some.probe().speaks(ServiceProbe.Protocol.LOGINS)))
                 && writes().allMatch(one -> one.notEverywhere() == 0);

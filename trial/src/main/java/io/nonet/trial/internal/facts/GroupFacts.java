@@ -4,6 +4,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
@@ -13,7 +14,6 @@ import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,7 +122,7 @@ public final class GroupFacts implements Located {
 
     /** Whether it has suffered in the rollout of a version that Nonet has not broken. */
     public boolean hasSufferedInAnUpdate() {
-        return hasSuffered() && impact.has(Trait.UPDATES) && !impact.has(Trait.BREAKS_RELEASE);
+        return hasSuffered() && impact.has(DisturbanceEffect.UPDATES) && !impact.has(DisturbanceEffect.BREAKS_RELEASE);
     }
 
     /** Its services without requests that had no healthy instance when they should have, each with that time. */

@@ -37,9 +37,9 @@ public final class JobFacts implements Located {
         releases = groups.stream().flatMap(group -> group.release.stream()).toList();
     }
 
-    public List<SightingFacts> sightings() {
-        return record.sightings().stream()
-                .map(seen -> new SightingFacts(this, seen))
+    public List<ObservationFacts> observations() {
+        return record.observations().stream()
+                .map(seen -> new ObservationFacts(this, seen))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.facts;
 
 import io.nonet.jobs.internal.model.EventType;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
@@ -8,7 +9,6 @@ import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ public record Symptoms(
             case MAY_HAVE_TWIN -> facts.mayHaveTwin();
             case NO_REQUESTS -> !wasAsked;
             case KEPT_SERVING -> wasAsked && !wasDown;
-            case PINNED -> facts.seen.pinnedTo().isPresent() && facts.impact.has(Trait.TAKES_CLIENT_AWAY);
+            case PINNED -> facts.seen.pinnedTo().isPresent() && facts.impact.has(DisturbanceEffect.TAKES_CLIENT_AWAY);
             case ONE_WRITER ->
                 facts.services.stream().anyMatch(one -> round.answering(one.traffic) < round.instances(one.probe));
         };
@@ -82,7 +82,7 @@ public record Symptoms(
     public boolean couldHandOver() {
         return impact.kind() == Kind.GRACEFUL
                 && !have(Symptom.NO_REQUESTS)
-                && (instances > 1 || group.isSystem() || (impact.has(Trait.UPDATES) && group.hasCanary()));
+                && (instances > 1 || group.isSystem() || (impact.has(DisturbanceEffect.UPDATES) && group.hasCanary()));
     }
 
     public boolean failedInHandover() {
@@ -99,6 +99,6 @@ public record Symptoms(
     }
 
     public boolean wasDownInUpdate() {
-        return impact.has(Trait.UPDATES) && failedDuringStop() && !have(Symptom.KEPT_SERVING);
+        return impact.has(DisturbanceEffect.UPDATES) && failedDuringStop() && !have(Symptom.KEPT_SERVING);
     }
 }

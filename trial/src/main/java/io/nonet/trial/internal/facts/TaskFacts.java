@@ -3,11 +3,11 @@ package io.nonet.trial.internal.facts;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.JobRecord;
-import io.nonet.trial.internal.round.Trait;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +23,18 @@ public record TaskFacts(TaskEvents events, List<String> output, Set<EventType> i
     static TaskFacts of(Impact impact, JobRecord job, GroupRecord seen, TaskEvents events) {
         boolean isBroken = job.badReleaseOf(seen.group()).isPresent();
         Set<EventType> injected = EnumSet.noneOf(EventType.class);
-        if (impact.has(Trait.ENDS_TASKS) && job.unhealthy().isEmpty()) {
+        if (impact.has(DisturbanceEffect.ENDS_TASKS) && job.unhealthy().isEmpty()) {
             injected.add(EventType.EXIT);
         }
-        if (isBroken || impact.has(Trait.USES_UP_ATTEMPTS) || job.lackedAnArtifact()) {
+        if (isBroken || impact.has(DisturbanceEffect.USES_UP_ATTEMPTS) || job.lackedAnArtifact()) {
             injected.addAll(Set.of(EventType.EXIT, EventType.NOT_RESTARTING));
         }
         // A hang explains one restart of each task.
         List<String> restarted =
                 events.of(EventType.CHECK_RESTART).map(TaskEvent::subject).toList();
-        if (isBroken || (impact.has(Trait.FREEZES_TASK) && Set.copyOf(restarted).size() == restarted.size())) {
+        if (isBroken
+                || (impact.has(DisturbanceEffect.FREEZES_TASK)
+                        && Set.copyOf(restarted).size() == restarted.size())) {
             injected.add(EventType.CHECK_RESTART);
         }
         return new TaskFacts(events, seen.output(), Set.copyOf(injected));

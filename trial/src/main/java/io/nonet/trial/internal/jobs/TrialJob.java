@@ -13,7 +13,7 @@ import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
-import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.Repair;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
@@ -347,7 +347,7 @@ public final class TrialJob {
                             group.shutdownDelay().plus(group.killTimeout()).plus(Waits.RECOVERY),
                             Waits.that(() ->
                                     allocations.read(instance.id()).stream().allMatch(Allocation::isEnded)));
-            Help.give(
+            Repair.perform(
                     running.cluster().timeline(),
                     "have Nomad replace the instance of job " + id() + " that Nonet has stopped",
                     () -> running.nomad().jobs().evaluate(running.id()));

@@ -7,7 +7,7 @@ import io.nonet.client.ClientException;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.WorkLaunch;
-import io.nonet.trial.internal.round.Sighting.Launches;
+import io.nonet.trial.internal.round.JobObservation.Launches;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

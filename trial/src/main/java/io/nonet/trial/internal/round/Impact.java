@@ -1,25 +1,26 @@
 package io.nonet.trial.internal.round;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** What a disturbance does to jobs, and so what may fail during it. */
-public record Impact(Kind kind, Set<Trait> traits) {
+public record Impact(Kind kind, @JsonProperty("traits") Set<DisturbanceEffect> effects) {
     public Impact {
-        traits = Collections.unmodifiableSet(new TreeSet<>(traits));
+        effects = Collections.unmodifiableSet(new TreeSet<>(effects));
     }
 
-    public static Impact of(Kind kind, Trait... traits) {
-        return new Impact(kind, Set.of(traits));
+    public static Impact of(Kind kind, DisturbanceEffect... effects) {
+        return new Impact(kind, Set.of(effects));
     }
 
-    public boolean has(Trait trait) {
-        return traits.contains(trait);
+    public boolean has(DisturbanceEffect effect) {
+        return effects.contains(effect);
     }
 
     /** Whether Nomad itself stops instances, and so can move their disks. */
     public boolean stopsInstances() {
-        return has(Trait.DRAINS) || has(Trait.UPDATES);
+        return has(DisturbanceEffect.DRAINS) || has(DisturbanceEffect.UPDATES);
     }
 }

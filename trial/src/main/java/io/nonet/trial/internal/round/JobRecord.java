@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.round;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.Substitutes;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import java.util.Optional;
  *
  * @param file the name of its file
  * @param missingServices a sentence for each service that it looks up in vain
- * @param findings only in rounds of earlier releases, whose disturbances judged their sightings themselves
+ * @param findings only in rounds of earlier releases, whose disturbances judged their observations themselves
  * @param unhealthy what it lacks if it did not get healthy again
  * @param backAfter how long it took to be healthy and to answer again, if it did
  * @param leftovers services and processes of its ended allocations
@@ -23,7 +24,7 @@ public record JobRecord(
         Substitutes substitutes,
         List<String> missingServices,
         List<Finding> findings,
-        List<Sighting> sightings,
+        @JsonProperty("sightings") List<JobObservation> observations,
         Optional<String> unhealthy,
         Duration backAfter,
         List<String> leftovers,
@@ -33,7 +34,7 @@ public record JobRecord(
     public JobRecord {
         missingServices = List.copyOf(missingServices);
         findings = List.copyOf(findings);
-        sightings = List.copyOf(sightings);
+        observations = List.copyOf(observations);
         leftovers = List.copyOf(leftovers);
         groups = List.copyOf(groups);
         badReleases = List.copyOf(badReleases);
@@ -45,7 +46,7 @@ public record JobRecord(
     }
 
     public boolean lackedAnArtifact() {
-        return sightings.stream().anyMatch(Sighting.NoArtifact.class::isInstance);
+        return observations.stream().anyMatch(JobObservation.NoArtifact.class::isInstance);
     }
 
     public Group group(String name) {
@@ -69,7 +70,7 @@ public record JobRecord(
                 substitutes,
                 missingServices,
                 findings,
-                sightings,
+                observations,
                 unhealthy,
                 backAfter,
                 leftovers,

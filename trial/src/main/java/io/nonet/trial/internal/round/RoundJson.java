@@ -48,7 +48,7 @@ public final class RoundJson {
                     new SimpleModule()
                             .addSerializer(new HiddenWriter())
                             .addDeserializer(Hidden.class, new HiddenReader()))
-            .registerSubtypes(Sighting.class.getPermittedSubclasses())
+            .registerSubtypes(JobObservation.class.getPermittedSubclasses())
             .addMixIn(Answered.class, AsList.class)
             .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
             .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)

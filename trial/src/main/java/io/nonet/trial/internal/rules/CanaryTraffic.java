@@ -3,16 +3,16 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.CANARY_UNUSED;
 import static io.nonet.observe.internal.FindingType.CANARY_USED;
 
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.CanaryRequests;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.CanaryRequests;
 
 /** Tells whether canaries got requests before their promotion. */
-final class CanaryTraffic implements Rule<SightingFacts> {
+final class CanaryTraffic implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof CanaryRequests seen) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof CanaryRequests seen) {
             Group group = facts.group(seen.group());
             String way = seen.through()
                     .map(balancer -> " through " + balancer.label())

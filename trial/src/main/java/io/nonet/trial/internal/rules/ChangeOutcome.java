@@ -2,7 +2,7 @@ package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.JobFacts;
-import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.JobObservation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,12 +24,13 @@ final class ChangeOutcome implements Rule<JobFacts> {
 
     @Override
     public void check(JobFacts job, Report report) {
-        if (job.record.sightings().stream()
-                .anyMatch(seen -> seen instanceof Sighting.ChangeMade || seen instanceof Sighting.WentBack)) {
+        if (job.record.observations().stream()
+                .anyMatch(
+                        seen -> seen instanceof JobObservation.ChangeMade || seen instanceof JobObservation.WentBack)) {
             report.disregard(OF_THE_JOB.stream().map(FindingType::id).toList());
         }
-        for (Sighting sighting : job.record.sightings()) {
-            if (sighting instanceof Sighting.FailsAnyway seen) {
+        for (JobObservation observation : job.record.observations()) {
+            if (observation instanceof JobObservation.FailsAnyway seen) {
                 report.disregard(seen.findings());
                 if (!seen.findings().isEmpty()) {
                     report.add(
@@ -37,14 +38,14 @@ final class ChangeOutcome implements Rule<JobFacts> {
                             "Not counted, since job " + job.record.id() + " has it without the change: "
                                     + String.join(", ", seen.findings()) + ".");
                 }
-            } else if (sighting instanceof Sighting.Restored) {
+            } else if (observation instanceof JobObservation.Restored) {
                 report.disregard(Stream.of(FindingType.values())
                         .filter(type -> type.gravity() == FindingType.Gravity.LOSS)
                         .map(FindingType::id)
                         .toList());
-            } else if (sighting instanceof Sighting.StepFailed seen) {
+            } else if (observation instanceof JobObservation.StepFailed seen) {
                 report.add(FindingType.UNSAFE_CHANGE, seen.words());
-            } else if (sighting instanceof Sighting.ChangeMade seen) {
+            } else if (observation instanceof JobObservation.ChangeMade seen) {
                 report.add(FindingType.CHANGE, "Rehearsed: " + String.join(", ", seen.rehearsed()) + ".");
                 seen.warnings().forEach(warning -> report.add(FindingType.CHANGE, warning));
                 if (!seen.notRehearsed().isEmpty()) {
@@ -54,9 +55,9 @@ final class ChangeOutcome implements Rule<JobFacts> {
                                     + ". Rehearse the change without that, and test it in another way.");
                 }
                 report.add(FindingType.RUNBOOK, numbered(seen.steps()));
-            } else if (sighting instanceof Sighting.OutageOfWayBack seen) {
+            } else if (observation instanceof JobObservation.OutageOfWayBack seen) {
                 report.add(FindingType.CHANGE, seen.words());
-            } else if (sighting instanceof Sighting.WentBack seen) {
+            } else if (observation instanceof JobObservation.WentBack seen) {
                 seen.failure().ifPresent(failure -> report.add(FindingType.NO_WAY_BACK, failure.words()));
                 seen.loses().ifPresent(loss -> report.add(FindingType.WAY_BACK, "It loses " + loss + "."));
                 report.add(FindingType.RUNBOOK, numbered(seen.steps()));

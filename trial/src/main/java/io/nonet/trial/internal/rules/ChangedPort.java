@@ -1,19 +1,19 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.CHANGED_PORT;
-import static io.nonet.trial.internal.round.Trait.GOES_BACK;
+import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
 import io.nonet.jobs.internal.model.PortBlock;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Sighting.Replaced;
+import io.nonet.trial.internal.round.JobObservation.Replaced;
 import java.util.List;
 
 /** After a release, no job has a static port any more. Nonet's requests follow a service to any port, but other callers do not. */
-final class ChangedPort implements Rule<SightingFacts> {
+final class ChangedPort implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Replaced old && !facts.job().impact.has(GOES_BACK)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof Replaced old && !facts.job().impact.has(GOES_BACK)) {
             List<PortBlock> kept = staticPorts(facts.round().members().all());
             for (PortBlock port : staticPorts(old.chosen())) {
                 if (kept.stream().noneMatch(other -> other.number() == port.number())) {

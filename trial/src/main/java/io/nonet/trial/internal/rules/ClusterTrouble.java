@@ -18,9 +18,9 @@ import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.ReleaseFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Troubles;
 import java.util.List;
 
@@ -61,7 +61,7 @@ final class ClusterTrouble implements Rule<JobFacts> {
             // Nonet has brought about what these follow from, and the rest is in a file.
             case GIVEN_UP, TEMPLATE_GAVE_UP -> true;
             case UNSAFE_CHANGE ->
-                whole.jobs().stream().anyMatch(job -> job.sightings().contains(new Sighting.Evident()))
+                whole.jobs().stream().anyMatch(job -> job.observations().contains(new JobObservation.Evident()))
                         || !calm.explainsTheOutcome();
             case HANGS -> hasNoCheckRestart(whole) || !calm.explainsTheOutcome();
             // These are judged from requests, runs of the check and spans, and so from the calm part of those.

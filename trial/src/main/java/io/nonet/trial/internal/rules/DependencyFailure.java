@@ -8,22 +8,22 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.facts.CallFacts;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation;
+import io.nonet.trial.internal.round.JobObservation.Conduct;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Sighting.Conduct;
 import java.util.List;
 import java.util.Optional;
 
 /** A group must go on answering while its calls to a service are broken, and so must the groups that call it. */
-final class DependencyFailure implements Rule<SightingFacts> {
+final class DependencyFailure implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Sighting.MissedCalls seen) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof JobObservation.MissedCalls seen) {
             report.add(notShown(facts.group(seen.group()), seen.service(), seen.why()));
-        } else if (facts.sighting() instanceof Sighting.BrokenCalls seen) {
+        } else if (facts.observation() instanceof JobObservation.BrokenCalls seen) {
             CallFacts calls = new CallFacts(facts.round(), seen);
             String job = facts.job().record.id();
             for (Conduct other : seen.callers()) {

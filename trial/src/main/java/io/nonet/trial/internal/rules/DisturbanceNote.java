@@ -1,36 +1,36 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.facts.SightingFacts;
-import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.round.JobObservation;
 
 /** Passes on what a disturbance tells of itself. */
-final class DisturbanceNote implements Rule<SightingFacts> {
+final class DisturbanceNote implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        Sighting sighting = facts.sighting();
-        if (sighting instanceof Sighting.Missed seen) {
+    public void check(ObservationFacts facts, Report report) {
+        JobObservation observation = facts.observation();
+        if (observation instanceof JobObservation.Missed seen) {
             report.add(
                     FindingType.NOT_SHOWN,
                     "Not shown for job " + facts.job().record.id() + ": " + seen.why() + ".");
-        } else if (sighting instanceof Sighting.Planned seen) {
+        } else if (observation instanceof JobObservation.Planned seen) {
             report.add(FindingType.PLAN, seen.words());
-        } else if (sighting instanceof Sighting.Shortened seen) {
+        } else if (observation instanceof JobObservation.Shortened seen) {
             report.add(FindingType.SHORT_TIMERS, seen.words());
-        } else if (sighting instanceof Sighting.DrainedItself seen) {
+        } else if (observation instanceof JobObservation.DrainedItself seen) {
             report.add(
                     FindingType.DRAIN_ON_SHUTDOWN,
                     "The restart drained " + seen.client() + ", which has drain_on_shutdown."
                             + (seen.staysIneligible() ? " It then stayed ineligible." : ""));
-        } else if (sighting instanceof Sighting.PromotedByHand) {
+        } else if (observation instanceof JobObservation.PromotedByHand) {
             report.add(
                     FindingType.PROMOTED,
                     "Nonet promoted the canaries as soon as they were healthy, since the file leaves that to an operator.");
-        } else if (sighting instanceof Sighting.Changed seen) {
+        } else if (observation instanceof JobObservation.Changed seen) {
             report.add(
                     FindingType.CHANGED_VALUE,
                     "Nonet changed " + seen.what() + " slightly. Whatever checks that value has not learnt it.");
-        } else if (sighting instanceof Sighting.RenderedSilently seen) {
+        } else if (observation instanceof JobObservation.RenderedSilently seen) {
             String text = "The template " + seen.destination() + " has change_mode = \"noop\": task " + seen.task()
                     + " keeps the old value unless it reads the file again.";
             report.add(FindingType.STALE_VALUE, seen.template(), text);

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.GROUPS_ON_ONE_CLIENT;
-import static io.nonet.trial.internal.round.Trait.HITS_CLIENT;
+import static io.nonet.trial.internal.round.DisturbanceEffect.HITS_CLIENT;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.GroupRecord;

@@ -6,17 +6,17 @@ import static io.nonet.observe.internal.FindingType.UNWATCHED_TASK;
 
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.RestartAdvice;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.Hung;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.Hung;
 import java.time.Duration;
 
 /** Nomad must restart a task that hangs. What was too long to wait for is computed. */
-final class Hang implements Rule<SightingFacts> {
+final class Hang implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (!(facts.sighting() instanceof Hung seen)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (!(facts.observation() instanceof Hung seen)) {
             return;
         }
         Group group = facts.group(seen.group());

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.CHECK_RESTART;
-import static io.nonet.trial.internal.round.Trait.KILLS_TASK;
+import static io.nonet.trial.internal.round.DisturbanceEffect.KILLS_TASK;
 
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.trial.internal.facts.GroupFacts;

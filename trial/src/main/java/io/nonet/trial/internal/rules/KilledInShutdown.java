@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.KILLED_IN_SHUTDOWN;
-import static io.nonet.trial.internal.round.Trait.CHANGES_FILE;
+import static io.nonet.trial.internal.round.DisturbanceEffect.CHANGES_FILE;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.internal.AdviceKind;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.LAST_EVENT;
-import static io.nonet.trial.internal.round.Trait.BREAKS_RELEASE;
+import static io.nonet.trial.internal.round.DisturbanceEffect.BREAKS_RELEASE;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.TaskEvent;

@@ -3,14 +3,14 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.MISSED_LAUNCH;
 import static io.nonet.observe.internal.FindingType.RUNS;
 
-import io.nonet.trial.internal.facts.SightingFacts;
-import io.nonet.trial.internal.round.Sighting.Launches;
+import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.round.JobObservation.Launches;
 
 /** Compares the launches of a periodic job with its schedule. */
-final class MissedLaunch implements Rule<SightingFacts> {
+final class MissedLaunch implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Launches seen && seen.due() > 0) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof Launches seen && seen.due() > 0) {
             String text = "The job's schedule had " + seen.due() + " launches meanwhile, and Nomad made " + seen.made();
             String why = seen.prohibitsOverlap()
                     ? "With prohibit_overlap it skips each launch until the interrupted run is over."

@@ -2,16 +2,16 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.NO_ARTIFACT;
 
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
-import io.nonet.trial.internal.round.Sighting;
 
 /** No instance can start without the server of its artifact. Those that run must go on answering. */
-final class MissingArtifact implements Rule<SightingFacts> {
+final class MissingArtifact implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Sighting.NoArtifact seen) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof JobObservation.NoArtifact seen) {
             Group group = facts.group(seen.group());
             boolean isSingle = facts.round().isSingle(group);
             String text = "While the artifact source of task " + seen.task() + " is down, no instance of " + group

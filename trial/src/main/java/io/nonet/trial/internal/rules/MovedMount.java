@@ -4,8 +4,8 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Trait;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 final class MovedMount implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
-        if (!facts.impact.has(Trait.CHANGES_FILE) || !facts.data.isKept().equals(Optional.of(false))) {
+        if (!facts.impact.has(DisturbanceEffect.CHANGES_FILE)
+                || !facts.data.isKept().equals(Optional.of(false))) {
             return;
         }
         for (DiskRecord.Change change : facts.seen.disks().changes()) {

@@ -1,15 +1,15 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.facts.ServiceFacts;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.JobObservation.WithoutConsul;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 
 /** Requests failed while Consul was down. Later ones do not count: when it returns, it lists no instance until their checks have run. */
-final class NeedsConsul implements Rule<SightingFacts> {
+final class NeedsConsul implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof WithoutConsul time) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof WithoutConsul time) {
             for (ServiceFacts service : facts.job().services) {
                 Requests requests = service.requests.within(time.from(), time.to());
                 if (!requests.failed().isEmpty()) {

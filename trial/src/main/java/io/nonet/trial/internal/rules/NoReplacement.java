@@ -1,18 +1,18 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.JobObservation;
 
 /** Nothing replaced the instances of a client that was away. That is no failure if Nomad had no room, or was told not to. */
-final class NoReplacement implements Rule<SightingFacts> {
+final class NoReplacement implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Sighting.StillLacking seen) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof JobObservation.StillLacking seen) {
             String text = "after " + seen.waited().toSeconds() + " s without " + seen.away() + ", " + seen.lack();
             report.add(FindingType.NOT_REPLACED, text);
-        } else if (facts.sighting() instanceof Sighting.Unmoved seen) {
+        } else if (facts.observation() instanceof JobObservation.Unmoved seen) {
             Group group = facts.group(seen.group());
             String state =
                     seen.placed() == 0 ? "is down" : "runs " + seen.placed() + " of " + group.count() + " instances";

@@ -1,14 +1,14 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.facts.SightingFacts;
-import io.nonet.trial.internal.round.Sighting.Sealed;
+import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.round.JobObservation.Sealed;
 
 /** Tells what a sealed Vault does to new instances. */
-final class NoToken implements Rule<SightingFacts> {
+final class NoToken implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (!(facts.sighting() instanceof Sealed seen)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (!(facts.observation() instanceof Sealed seen)) {
             return;
         }
         if (!seen.neededToken()) {

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.OLD_VERSION_BROKEN;
-import static io.nonet.trial.internal.round.Trait.GOES_BACK;
+import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.facts.GroupFacts;

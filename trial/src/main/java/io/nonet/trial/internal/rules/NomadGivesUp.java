@@ -2,23 +2,23 @@ package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting;
 import java.util.Optional;
 
 /** Nomad stops trying to run a task that keeps failing, for good or for hours. {@link LimitedRestarts} has the advice. */
-final class NomadGivesUp implements Rule<SightingFacts> {
+final class NomadGivesUp implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Sighting.NoArtifact seen) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof JobObservation.NoArtifact seen) {
             Group group = facts.group(seen.group());
             group.task(seen.task())
                     .filter(group::isGivenUpFor)
                     .ifPresent(task -> forGood(ifItFails("the download of task", group, task), group, task, report));
-        } else if (facts.sighting() instanceof Sighting.Crashed seen) {
+        } else if (facts.observation() instanceof JobObservation.Crashed seen) {
             Group group = facts.group(seen.group());
             TaskBlock task = group.task(seen.task()).orElseThrow();
             Limits limits = facts.job().limits;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.NOT_PREPARED_AGAIN;
-import static io.nonet.trial.internal.round.Trait.ENDS_TASKS;
+import static io.nonet.trial.internal.round.DisturbanceEffect.ENDS_TASKS;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.EventType;

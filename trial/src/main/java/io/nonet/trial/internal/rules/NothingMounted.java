@@ -4,8 +4,8 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.StoreFacts;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 
 /**
@@ -18,7 +18,8 @@ final class NothingMounted implements Rule<GroupFacts> {
         List<String> paths = facts.data.unnamedVolumes;
         boolean hasLostSome = StoreFacts.of(facts).stream()
                 .anyMatch(store -> store.hasLostRecords() && store.writes().lost() > 0);
-        boolean gotNewContainer = facts.events.have(EventType.STARTED) && !facts.impact.has(Trait.CUTS_PEERS);
+        boolean gotNewContainer =
+                facts.events.have(EventType.STARTED) && !facts.impact.has(DisturbanceEffect.CUTS_PEERS);
         boolean isTold =
                 report.has(UnsharedData.class) || report.has(NoLastingStorage.class) || report.has(MovedMount.class);
         if (hasLostSome && gotNewContainer && !paths.isEmpty() && !isTold) {

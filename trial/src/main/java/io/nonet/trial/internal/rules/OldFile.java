@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.trial.internal.facts.JobFacts;
-import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 
 /** A rollback runs the old file, which nobody can change any more. */
 final class OldFile implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {
-        if (job.impact.has(Trait.GOES_BACK)) {
+        if (job.impact.has(DisturbanceEffect.GOES_BACK)) {
             report.supersedesAdviceOf(Rule.class);
         }
     }

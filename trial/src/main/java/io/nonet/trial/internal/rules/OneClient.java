@@ -3,13 +3,13 @@ package io.nonet.trial.internal.rules;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
-import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 
 /** All instances ran on the client that was disturbed. */
 final class OneClient implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {
-        if (symptoms.impact().has(Trait.HITS_CLIENT)
+        if (symptoms.impact().has(DisturbanceEffect.HITS_CLIENT)
                 && symptoms.lackedASpread("unique")
                 && symptoms.have(Symptom.ON_ONE_CLIENT)) {
             report.advise(ServiceAdvice.spread(

@@ -3,11 +3,11 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.OTHER_VERSION;
 import static io.nonet.observe.internal.FindingType.TEMPLATE_GAVE_UP;
 import static io.nonet.observe.internal.FindingType.TWO_AT_ONCE;
-import static io.nonet.trial.internal.round.Trait.CUTS_ALL_POWER;
-import static io.nonet.trial.internal.round.Trait.DISCONNECTS_CLIENTS;
-import static io.nonet.trial.internal.round.Trait.DRAINS;
-import static io.nonet.trial.internal.round.Trait.ENDS_TASKS;
-import static io.nonet.trial.internal.round.Trait.HITS_CLIENT;
+import static io.nonet.trial.internal.round.DisturbanceEffect.CUTS_ALL_POWER;
+import static io.nonet.trial.internal.round.DisturbanceEffect.DISCONNECTS_CLIENTS;
+import static io.nonet.trial.internal.round.DisturbanceEffect.DRAINS;
+import static io.nonet.trial.internal.round.DisturbanceEffect.ENDS_TASKS;
+import static io.nonet.trial.internal.round.DisturbanceEffect.HITS_CLIENT;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.ServiceBlock;

@@ -1,20 +1,20 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.REMOVED_SERVICE;
-import static io.nonet.trial.internal.round.Trait.GOES_BACK;
+import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
 import io.nonet.jobs.internal.model.Lookup;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.Replaced;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Sighting.Replaced;
 import java.util.List;
 
 /** After a release, no job has a service any more. No request shows that, since Nonet asks only what both versions have. */
-final class RemovedService implements Rule<SightingFacts> {
+final class RemovedService implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Replaced old && !facts.job().impact.has(GOES_BACK)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof Replaced old && !facts.job().impact.has(GOES_BACK)) {
             List<Lookup> kept = services(facts.round().members().all());
             for (Lookup one : services(old.chosen())) {
                 if (!kept.contains(one) && old.service().stream().allMatch(one.service()::equals)) {

@@ -2,15 +2,15 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.RESTART_LOOP;
 
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.JobObservation;
 
 /** A task that keeps restarting has not recovered between two restarts. */
-final class RestartLoop implements Rule<SightingFacts> {
+final class RestartLoop implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof Sighting.Looping seen) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof JobObservation.Looping seen) {
             Group group = facts.group(seen.group());
             String text =
                     "Task " + seen.task() + " of " + group + " keeps restarting, although the disturbance is over";

@@ -3,17 +3,17 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.RESTARTS;
 
 import io.nonet.jobs.internal.model.RestartBlock;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation.Crashed;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.Crashed;
 import java.time.Duration;
 
 /** Tells how Nomad keeps trying to run a task that crashes again and again. For a single instance, the pause may be too long. */
-final class RestartPolicy implements Rule<SightingFacts> {
+final class RestartPolicy implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (!(facts.sighting() instanceof Crashed seen)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (!(facts.observation() instanceof Crashed seen)) {
             return;
         }
         Group group = facts.group(seen.group());

@@ -10,9 +10,9 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.Downtime;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.facts.ServiceFacts;
-import io.nonet.trial.internal.facts.SightingFacts;
 import io.nonet.trial.internal.facts.StoreFacts;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.facts.TaskFacts;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** All rules, in the order of their findings. {@link #ALL} puts the parts together. */
 public final class Rules {
-    private static final Rule<SightingFacts> SIGHTING = all(
+    private static final Rule<ObservationFacts> OBSERVATION = all(
             new DisturbanceNote(),
             new NoReplacement(),
             new StuckDrain(),
@@ -43,9 +43,9 @@ public final class Rules {
             new MissedLaunch(),
             new DependencyFailure());
 
-    /** A round of an earlier release has findings in place of sightings. */
-    private static final Rule<JobFacts> SIGHTINGS =
-            all((job, report) -> job.record.findings().forEach(report::add), each(JobFacts::sightings, SIGHTING));
+    /** A round of an earlier release has findings in place of observations. */
+    private static final Rule<JobFacts> OBSERVATIONS =
+            all((job, report) -> job.record.findings().forEach(report::add), each(JobFacts::observations, OBSERVATION));
 
     private static final Rule<ServiceFacts> SERVICE = all(
             new NoWrites(),
@@ -75,7 +75,7 @@ public final class Rules {
             new TwoAtOnce());
 
     static final Rule<JobFacts> FAILURES = all(
-            SIGHTINGS,
+            OBSERVATIONS,
             new ChangeOutcome(),
             new Unhealthy(),
             each(job -> job.releases, all(new HarmfulRelease(), new ReleaseOutcome())),
@@ -188,7 +188,7 @@ public final class Rules {
     }
 
     static boolean wasSeenToFail(JobFacts job) {
-        return Report.of(SIGHTINGS, job).hasFailed();
+        return Report.of(OBSERVATIONS, job).hasFailed();
     }
 
     public static Stream<Group> advisedASecond(JobFacts job) {

@@ -5,8 +5,8 @@ import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Trait;
 import java.util.stream.Stream;
 
 /** A service was down with its only instance, and a second would do no harm. */
@@ -14,7 +14,8 @@ final class SecondInstance implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {
         Group group = symptoms.group();
-        boolean wasHit = Stream.of(Trait.HITS_CLIENT, Trait.HITS_DATACENTER, Trait.KILLS_TASK)
+        boolean wasHit = Stream.of(
+                        DisturbanceEffect.HITS_CLIENT, DisturbanceEffect.HITS_DATACENTER, DisturbanceEffect.KILLS_TASK)
                 .anyMatch(symptoms.impact()::has);
         boolean wasDown = symptoms.have(Symptom.SILENT) || symptoms.failedDuringStop();
         boolean isSingle = symptoms.instances() == 1 && group.block().count() == 1 && !group.isSystem();

@@ -5,9 +5,9 @@ import static io.nonet.observe.internal.FindingType.SPARE_CLIENT;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Trait;
 import java.util.stream.Stream;
 
 /** The group has needed one more client than it has instances, which the user's own cluster may not have. */
@@ -27,9 +27,9 @@ final class SpareClient implements Rule<GroupFacts> {
         }
         String text = "The job passed only because a client was free: each instance of " + group
                 + " needs a client of its own. With only " + Phrases.count(group.count(), "client") + ", ";
-        if (facts.impact.has(Trait.UPDATES) && group.hasCanary()) {
+        if (facts.impact.has(DisturbanceEffect.UPDATES) && group.hasCanary()) {
             report.add(SPARE_CLIENT, text + "its canary finds no room, and the update hangs.");
-        } else if (facts.impact.has(Trait.TAKES_CLIENT_AWAY) && group.count() > 1) {
+        } else if (facts.impact.has(DisturbanceEffect.TAKES_CLIENT_AWAY) && group.count() > 1) {
             report.add(SPARE_CLIENT, text + "nothing replaces an instance while its client is away.");
         }
     }

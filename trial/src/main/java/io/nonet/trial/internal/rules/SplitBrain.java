@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.SPLIT_BRAIN;
-import static io.nonet.trial.internal.round.Trait.CUTS_PEERS;
+import static io.nonet.trial.internal.round.DisturbanceEffect.CUTS_PEERS;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.StoreFacts;

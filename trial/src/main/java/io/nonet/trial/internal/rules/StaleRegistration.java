@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.STALE_REGISTRATION;
-import static io.nonet.trial.internal.round.Trait.TAKES_CLIENT_AWAY;
+import static io.nonet.trial.internal.round.DisturbanceEffect.TAKES_CLIENT_AWAY;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.advice.ServiceAdvice;

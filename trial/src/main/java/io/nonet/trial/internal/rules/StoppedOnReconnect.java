@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.STOPPED_ON_RECONNECT;
-import static io.nonet.trial.internal.round.Trait.DISCONNECTS_CLIENTS;
+import static io.nonet.trial.internal.round.DisturbanceEffect.DISCONNECTS_CLIENTS;
 
 import io.nonet.observe.internal.AdviceKind;
 import io.nonet.topology.VersionFacts;

@@ -1,17 +1,17 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.STOPPED_WITHOUT_DELAY;
-import static io.nonet.trial.internal.round.Trait.GOES_BACK;
+import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Sighting.Replaced;
+import io.nonet.trial.internal.round.JobObservation.Replaced;
 
 /** An instance stops as its own version says, whatever the one that replaces it says. */
-final class StoppedWithoutDelay implements Rule<SightingFacts> {
+final class StoppedWithoutDelay implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (!(facts.sighting() instanceof Replaced old)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (!(facts.observation() instanceof Replaced old)) {
             return;
         }
         for (Group group : old.groups()) {

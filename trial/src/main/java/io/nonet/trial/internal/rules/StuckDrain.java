@@ -2,15 +2,15 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.STUCK_DRAIN;
 
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Sighting.StillThere;
+import io.nonet.trial.internal.round.JobObservation.StillThere;
 
 /** A drain does not end. */
-final class StuckDrain implements Rule<SightingFacts> {
+final class StuckDrain implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (!(facts.sighting() instanceof StillThere seen)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (!(facts.observation() instanceof StillThere seen)) {
             return;
         }
         Group group = facts.group(seen.group());

@@ -1,14 +1,14 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.facts.SightingFacts;
-import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
+import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
 
 /** Nomad has not rolled a version out. It may give one up that has met a sealed Vault. */
-final class StuckUpdate implements Rule<SightingFacts> {
+final class StuckUpdate implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (facts.sighting() instanceof UnfinishedUpdate seen) {
+    public void check(ObservationFacts facts, Report report) {
+        if (facts.observation() instanceof UnfinishedUpdate seen) {
             if (seen.wasGivenUpWhileSealed()) {
                 report.add(FindingType.FAILED_UPDATE, seen.why() + ". Submit it again once Vault is unsealed.");
             } else {

@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.round.JobObservation.Retries;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Sighting.Retries;
 import java.util.Locale;
 
 /** A template has used up its retries in a long outage. */
-final class TemplateGaveUp implements Rule<SightingFacts> {
+final class TemplateGaveUp implements Rule<ObservationFacts> {
     @Override
-    public void check(SightingFacts facts, Report report) {
-        if (!(facts.sighting() instanceof Retries seen)) {
+    public void check(ObservationFacts facts, Report report) {
+        if (!(facts.observation() instanceof Retries seen)) {
             return;
         }
         if (!seen.killed().isEmpty()) {

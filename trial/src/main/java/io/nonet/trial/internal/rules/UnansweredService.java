@@ -3,8 +3,8 @@ package io.nonet.trial.internal.rules;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 
 /** The answers of other services say nothing of this one, and neither does a 404 to a request that Nonet has guessed. */
@@ -12,7 +12,7 @@ final class UnansweredService implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
         // A release asks only the services that both versions have.
-        if (facts.round.check.isPresent() || facts.job.isBatch() || facts.impact.has(Trait.CHANGES_FILE)) {
+        if (facts.round.check.isPresent() || facts.job.isBatch() || facts.impact.has(DisturbanceEffect.CHANGES_FILE)) {
             return;
         }
         for (ServiceBlock service : facts.group.services()) {

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.UNCHECKED_LOOKUP;
-import static io.nonet.trial.internal.round.Trait.FREEZES_TASK;
+import static io.nonet.trial.internal.round.DisturbanceEffect.FREEZES_TASK;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Lookup;

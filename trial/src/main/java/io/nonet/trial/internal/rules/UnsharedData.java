@@ -4,8 +4,8 @@ import static io.nonet.observe.internal.FindingType.UNSHARED_DATA;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.StoreFacts;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import java.util.List;
 
@@ -16,7 +16,7 @@ final class UnsharedData implements Rule.OfStore<StoreFacts> {
         GroupFacts owner = store.owner();
         Writes writes = store.writes();
         boolean mayReplicate = writes.hasOneWriter()
-                || owner.impact.has(Trait.CUTS_PEERS)
+                || owner.impact.has(DisturbanceEffect.CUTS_PEERS)
                 || owner.round.record.members().hasPeers(owner.group);
         if (mayReplicate || !store.hasLostRecords() || writes.notEverywhere() == 0) {
             return;

@@ -5,6 +5,7 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
@@ -12,7 +13,6 @@ import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +46,8 @@ public final class WithoutRound {
                 .toList());
         return members.all().stream()
                 .filter(group -> !group.services().isEmpty() && !job.isBatch())
-                .flatMap(group -> Stream.of(Trait.DRAINS, Trait.UPDATES)
-                        .map(trait -> supposed(job, group, trait, members.instancesLike(group))))
+                .flatMap(group -> Stream.of(DisturbanceEffect.DRAINS, DisturbanceEffect.UPDATES)
+                        .map(effect -> supposed(job, group, effect, members.instancesLike(group))))
                 .flatMap(symptoms -> Report.of(Rules.SETTINGS, symptoms).advice().stream())
                 // The later sentences tell what was seen.
                 .map(one -> new Advice(
@@ -60,8 +60,8 @@ public final class WithoutRound {
                 .toList();
     }
 
-    private static Symptoms supposed(JobModel job, Group group, Trait trait, int instances) {
+    private static Symptoms supposed(JobModel job, Group group, DisturbanceEffect effect, int instances) {
         Set<Symptom> all = job.isSystem() ? Set.of(Symptom.FAILED) : Set.of(Symptom.FAILED, Symptom.NOT_RECOVERED);
-        return new Symptoms(group, Impact.of(Kind.GRACEFUL, trait), List.of(), instances, Optional.empty(), all);
+        return new Symptoms(group, Impact.of(Kind.GRACEFUL, effect), List.of(), instances, Optional.empty(), all);
     }
 }

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.disturb.Disturber;
-import io.nonet.trial.internal.disturb.Occasion;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.disturb.SelectionReason;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Members;
@@ -17,28 +17,29 @@ import java.util.stream.Stream;
 
 /** The disturbances that job files call for, besides those that every job must expect. */
 public final class FileChoice {
-    private final Map<Disturbance, Occasion> occasions = new EnumMap<>(Disturbance.class);
+    private final Map<Disturbance, SelectionReason> selectionReasons = new EnumMap<>(Disturbance.class);
 
     public FileChoice(List<Group> groups, Topology topology) {
         Members members = new Members(groups);
         for (Disturbance one : Disturbance.values()) {
-            Disturber disturber = Disturber.of(one);
+            DisturbanceAction action = DisturbanceAction.of(one);
             groups.stream()
-                    .flatMap(group -> disturber.occasion(group, members).stream())
-                    .max(Comparator.comparing(Occasion::isDefault).thenComparing(found -> !found.isForAvailability()))
+                    .flatMap(group -> action.selectionReason(group, members).stream())
+                    .max(Comparator.comparing(SelectionReason::isDefault)
+                            .thenComparing(found -> !found.isForAvailability()))
                     .filter(any ->
-                            TrialPlan.whyPointless(disturber, topology, groups).isEmpty())
-                    .map(found -> one.lackIn(topology).isPresent() ? new Occasion(found.reason(), false) : found)
-                    .ifPresent(found -> occasions.put(one, found));
+                            TrialPlan.whyPointless(action, topology, groups).isEmpty())
+                    .map(found -> one.lackIn(topology).isPresent() ? new SelectionReason(found.reason(), false) : found)
+                    .ifPresent(found -> selectionReasons.put(one, found));
         }
     }
 
     /** Those that a trial runs unasked, each with its reason. */
     Map<Disturbance, String> defaults(Limits limits) {
         Map<Disturbance, String> reasons = new EnumMap<>(Disturbance.class);
-        occasions.forEach((one, occasion) -> {
-            if (occasion.isDefault() && !(limits.recovery() && occasion.isForAvailability())) {
-                reasons.put(one, occasion.reason());
+        selectionReasons.forEach((one, selectionReason) -> {
+            if (selectionReason.isDefault() && !(limits.recovery() && selectionReason.isForAvailability())) {
+                reasons.put(one, selectionReason.reason());
             }
         });
         return reasons;
@@ -47,8 +48,9 @@ public final class FileChoice {
     /** For "Out of scope": each that is not among these, with the option that tries it. */
     Map<Disturbance, String> leftOutBy(Collection<Disturbance> chosen) {
         Map<Disturbance, String> lines = new EnumMap<>(Disturbance.class);
-        occasions.forEach((one, occasion) -> lines.put(
-                one, one.label() + ", although " + occasion.reason() + " (nonet try --against " + one.label() + ")"));
+        selectionReasons.forEach((one, selectionReason) -> lines.put(
+                one,
+                one.label() + ", although " + selectionReason.reason() + " (nonet try --against " + one.label() + ")"));
         lines.keySet().removeAll(chosen);
         return lines;
     }

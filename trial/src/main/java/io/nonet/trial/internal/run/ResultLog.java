@@ -12,7 +12,7 @@ import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.facts.Tolerance;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -169,7 +169,7 @@ final class ResultLog {
                     + "Then the round broke off: " + ending.reason();
             verdicts.add(result(job, round.get(0), own.isEmpty() ? ending : new Ending(Verdict.FAILED, reason), own));
         }
-        add(round, verdicts, any -> Tolerance.words(Disturber.of(round).impact(), request.limits(), List.of()));
+        add(round, verdicts, any -> Tolerance.words(DisturbanceAction.of(round).impact(), request.limits(), List.of()));
     }
 
     /** Takes the ending of a round that has shown nothing about the jobs. */
@@ -180,7 +180,7 @@ final class ResultLog {
             add(
                     List.of(disturbance),
                     forAll(jobs, disturbance, ending, List.of()),
-                    any -> Tolerance.words(Disturber.of(disturbance).impact(), request.limits(), List.of()));
+                    any -> Tolerance.words(DisturbanceAction.of(disturbance).impact(), request.limits(), List.of()));
         }
     }
 
@@ -197,7 +197,7 @@ final class ResultLog {
             if (untested.isPresent()
                     && result.verdict() == Verdict.FAILED
                     && !FindingType.hasSafetyViolation(result)
-                    && Disturber.of(disturbance).hasControl()) {
+                    && DisturbanceAction.of(disturbance).hasControl()) {
                 story.step(result.disturbance() + ", " + Phrases.verdict(result) + "; a control follows", () -> {});
                 suspected.add(result);
             } else {

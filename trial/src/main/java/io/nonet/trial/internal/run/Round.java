@@ -6,9 +6,9 @@ import io.nonet.observe.Observation;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck.Moment;
 import io.nonet.topology.NodeSpec;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.disturb.RoundContext;
 import io.nonet.trial.internal.disturb.Setup;
-import io.nonet.trial.internal.disturb.Stage;
 import io.nonet.trial.internal.facts.DataLoss;
 import io.nonet.trial.internal.facts.TaskEvents;
 import io.nonet.trial.internal.facts.Tolerance;
@@ -26,6 +26,7 @@ import io.nonet.trial.internal.observe.TaskOutput;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
@@ -35,7 +36,6 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.verdict.Recovery;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,7 +59,7 @@ final class Round {
 
     private final Setup setup;
     private final String label;
-    private final Disturber disturber;
+    private final DisturbanceAction action;
     private final Impact impact;
     private final Cluster cluster;
     private final TrialJobs jobs;
@@ -68,15 +68,15 @@ final class Round {
     private final Map<Group, List<DiskRecord.Change>> diskChanges = new HashMap<>();
     private final Map<TrialJob, Duration> backAfter = new HashMap<>();
     private final Deque<Runnable> toUndo = new ArrayDeque<>();
-    private final Queue<Runnable> help = new ArrayDeque<>();
+    private final Queue<Runnable> repairs = new ArrayDeque<>();
     private Optional<String> unhealthy = Optional.empty();
 
-    Round(Setup setup, List<Disturbance> disturbances, Disturber disturber, Random random) {
+    Round(Setup setup, List<Disturbance> disturbances, DisturbanceAction action, Random random) {
         this.setup = setup;
         this.disturbances = disturbances;
         this.label = label(disturbances);
-        this.disturber = disturber;
-        this.impact = disturber.impact();
+        this.action = action;
+        this.impact = action.impact();
         this.cluster = setup.cluster();
         this.jobs = setup.jobs();
         this.random = random;
@@ -94,7 +94,8 @@ final class Round {
     /** @throws InconclusiveException if requests or the user's check fail before the disturbance */
     void prepare() {
         setup.disturbed().clear();
-        if ((impact.kind() == Kind.CRASH || impact.kind() == Kind.OUTAGE) && !impact.has(Trait.TAKES_CLIENT_AWAY)) {
+        if ((impact.kind() == Kind.CRASH || impact.kind() == Kind.OUTAGE)
+                && !impact.has(DisturbanceEffect.TAKES_CLIENT_AWAY)) {
             new Waits(cluster.timeline())
                     .hold(
                             "the grace of each check_restart is over",
@@ -113,7 +114,7 @@ final class Round {
             // The work would be over by the time of the next heartbeat.
             setup.heartbeats()
                     .await(
-                            impact.has(Trait.TAKES_CLIENT_AWAY) && !impact.has(Trait.DRAINS)
+                            impact.has(DisturbanceEffect.TAKES_CLIENT_AWAY) && !impact.has(DisturbanceEffect.DRAINS)
                                     ? cluster.topology().nomadClients()
                                     : List.of());
             WorkLaunch.of(cluster, jobs);
@@ -133,24 +134,25 @@ final class Round {
         }
         List<Allocation> before = jobs.running();
         // Without power, the relay of droplets is off, too.
-        LongSupplier relayFailures = impact.has(Trait.CUTS_ALL_POWER) ? () -> 0 : setup.clients()::relayFailures;
-        Stage stage = new Stage(setup, check, random, toUndo, help);
+        LongSupplier relayFailures =
+                impact.has(DisturbanceEffect.CUTS_ALL_POWER) ? () -> 0 : setup.clients()::relayFailures;
+        RoundContext context = new RoundContext(setup, check, random, toUndo, repairs);
         try (check;
                 ClusterWatch clusterWatch = new ClusterWatch(
                         cluster, jobs.timers, setup.disturbed()::containsKey, setup.clients()::control, relayFailures);
                 JobWatch watch = new JobWatch(cluster, jobs);
                 LaunchWatch launches = new LaunchWatch(jobs)) {
-            disturb(stage, watch, disks);
-            if (unhealthy.isEmpty() && !jobs.areBatchJobs() && !impact.has(Trait.BREAKS_RELEASE)) {
-                stage.comeback.watchForLoops(group -> TaskEvents.since(group, before, watch.allocations(group)));
+            disturb(context, watch, disks);
+            if (unhealthy.isEmpty() && !jobs.areBatchJobs() && !impact.has(DisturbanceEffect.BREAKS_RELEASE)) {
+                context.recovery.watchForLoops(group -> TaskEvents.since(group, before, watch.allocations(group)));
             }
-            jobs.all.forEach(job -> launches.of(job).ifPresent(seen -> stage.notes.saw(job, seen)));
+            jobs.all.forEach(job -> launches.of(job).ifPresent(seen -> context.notes.saw(job, seen)));
             Optional<CheckRecord> runs = endCheck();
-            List<RoundRecord.Traffic> traffic = setup.clients().record(stage.begin, stage.notes.failing());
-            Map<TrialJob, String> lacking = unhealthyJobs(watch, !stage.notes.isHopeless());
+            List<RoundRecord.Traffic> traffic = setup.clients().record(context.begin, context.notes.failing());
+            Map<TrialJob, String> lacking = unhealthyJobs(watch, !context.notes.isHopeless());
             Map<TrialJob, List<String>> leftovers =
                     // After a change that has failed, the way back cannot wait for these.
-                    stage.notes.isHopeless() && Selection.OF_CHANGE.containsAll(disturbances)
+                    context.notes.isHopeless() && Selection.OF_CHANGE.containsAll(disturbances)
                             ? Map.of()
                             : Leftovers.await(cluster, jobs, watch);
             watch.lookAtHealth();
@@ -158,7 +160,7 @@ final class Round {
                     label,
                     impact,
                     setup.limits(),
-                    stage.notes.evidence(),
+                    context.notes.evidence(),
                     clusterWatch.troubles(),
                     runs,
                     traffic,
@@ -167,19 +169,19 @@ final class Round {
                             .map(job -> new JobRecord(
                                     job.id(),
                                     jobs.otherVersion(job)
-                                            .filter(any -> impact.has(Trait.GOES_BACK))
+                                            .filter(any -> impact.has(DisturbanceEffect.GOES_BACK))
                                             .orElse(job)
                                             .file,
                                     job.substitutes,
                                     jobs.missingServices(job.groups),
                                     List.of(),
-                                    stage.notes.sightings(job),
+                                    context.notes.observations(job),
                                     Optional.ofNullable(lacking.get(job)),
                                     backAfter.getOrDefault(job, Duration.ZERO),
                                     leftovers.getOrDefault(job, List.of()),
-                                    groups(job, lacking.containsKey(job), before, stage, watch),
-                                    stage.notes.badReleases(job),
-                                    stage.notes.phases(job)))
+                                    groups(job, lacking.containsKey(job), before, context, watch),
+                                    context.notes.badReleases(job),
+                                    context.notes.phases(job)))
                             .toList(),
                     watch.timeZero(),
                     setup.service());
@@ -188,7 +190,7 @@ final class Round {
 
     /** If the round rolls out other files, these describe the jobs from now on. Returns the disks by the groups that count then. */
     private Map<Group, List<Disk>> switchVersions(Map<Group, List<Disk>> disks) {
-        if (!impact.has(Trait.CHANGES_FILE)) {
+        if (!impact.has(DisturbanceEffect.CHANGES_FILE)) {
             return disks;
         }
         jobs.switchVersions();
@@ -200,7 +202,7 @@ final class Round {
     }
 
     /** Repeats the disturbance until it has hit each group or task, unless a job fails before, or a repeat hits nothing new. */
-    private void disturb(Stage stage, JobWatch watch, Map<Group, List<Disk>> disksBefore) {
+    private void disturb(RoundContext context, JobWatch watch, Map<Group, List<Disk>> disksBefore) {
         Map<Group, List<Disk>> disks = disksBefore;
         Map<Group, List<String>> left = Map.of();
         Map<Group, List<String>> leftBefore;
@@ -209,55 +211,55 @@ final class Round {
                 // The next hit may heal what the last has broken, such as a replica that no longer copies.
                 setup.clients().compareCopies();
                 check.awaitPass(setup.limits().acceptableOutage());
-                help();
+                repair();
             }
             long start = now();
-            disturber.run(stage);
+            action.run(context);
             // Nomad has finished a drain or an update by now. What else is no fault may only begin to show.
             long calmSince =
-                    impact.stopsInstances() || stage.faults.healedAt() > start ? stage.faults.healedAt() : now();
-            unhealthy = stage.comeback.awaitBack(() -> Math.max(calmSince, watch.lastChange()));
-            if (unhealthy.isPresent() || !stage.notes.failing().isEmpty()) {
-                stage.faults.requireHealed();
+                    impact.stopsInstances() || context.faults.healedAt() > start ? context.faults.healedAt() : now();
+            unhealthy = context.recovery.awaitBack(() -> Math.max(calmSince, watch.lastChange()));
+            if (unhealthy.isPresent() || !context.notes.failing().isEmpty()) {
+                context.faults.requireHealed();
             }
             check.awaitRun();
             // While an indirect fault lasts, healthy instances may look unhealthy: count from its end.
             boolean countsFromEnd = impact.kind() == Kind.INDIRECT || impact.kind() == Kind.OUTAGE;
             measureBackAfter(
-                    watch, Math.max(start, countsFromEnd ? stage.faults.healedAt() : stage.faults.injectedAt()));
+                    watch, Math.max(start, countsFromEnd ? context.faults.healedAt() : context.faults.injectedAt()));
             disks = compareDisks(disks);
             leftBefore = left;
-            left = stage.victims.left();
+            left = context.victims.left();
         } while (!left.isEmpty()
                 && !jobs.areBatchJobs()
                 && !left.equals(leftBefore)
                 && unhealthy.isEmpty()
-                && !stage.notes.hasWaitedInVain());
-        String why = unhealthy.isEmpty() && !stage.notes.hasWaitedInVain() ? "" : ", since a job had failed before";
+                && !context.notes.hasWaitedInVain());
+        String why = unhealthy.isEmpty() && !context.notes.hasWaitedInVain() ? "" : ", since a job had failed before";
         left.forEach((group, things) -> {
             // A batch job has one launch in a round, so one hit must do. Its result names the rest.
-            if (!group.isBatch() || jobs.of(group).groups.stream().allMatch(stage.victims::spared)) {
-                stage.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why);
+            if (!group.isBatch() || jobs.of(group).groups.stream().allMatch(context.victims::spared)) {
+                context.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why);
             }
         });
         jobs.all.stream()
                 .filter(job -> job.isBatch()
                         && job.groups.stream().allMatch(group -> watch.down
                                 .of(group)
-                                .filter(over -> over.first() < stage.faults.injectedAt())
+                                .filter(over -> over.first() < context.faults.injectedAt())
                                 .isPresent()))
                 .filter(any -> impact.kind() == Kind.INDIRECT)
-                .forEach(job -> stage.notes.notShown(job, "its work was over before the fault"));
+                .forEach(job -> context.notes.notShown(job, "its work was over before the fault"));
         cluster.timeline().snapshot().ofType(Observation.Fault.class).stream()
-                .filter(fault -> fault.nanos() > stage.begin
+                .filter(fault -> fault.nanos() > context.begin
                         && fault.observation().endedEarly().orElse(false))
                 .findFirst()
-                .ifPresent(fault -> jobs.all.forEach(job -> stage.notes.notShown(
+                .ifPresent(fault -> jobs.all.forEach(job -> context.notes.notShown(
                         job, "the fault " + fault.observation().id() + " ended before Nonet healed it")));
     }
 
     private List<GroupRecord> groups(
-            TrialJob job, boolean isUnhealthy, List<Allocation> before, Stage stage, JobWatch watch) {
+            TrialJob job, boolean isUnhealthy, List<Allocation> before, RoundContext context, JobWatch watch) {
         List<Allocation> after = job.running.running();
         List<Allocation> healthy = isUnhealthy ? job.running.healthy() : after;
         List<GroupRecord> groups = new ArrayList<>();
@@ -267,7 +269,7 @@ final class Round {
             groups.add(new GroupRecord(
                     group,
                     job.onlyClientOf(group).map(NodeSpec::name),
-                    stage.victims.spared(group),
+                    context.victims.spared(group),
                     own,
                     seen,
                     after.stream().filter(group::has).toList(),
@@ -297,9 +299,9 @@ final class Round {
     }
 
     /** Does for the cluster what it has not done by itself. Call it only once a hit is measured. Safe to repeat. */
-    void help() {
-        while (!help.isEmpty()) {
-            help.remove().run();
+    void repair() {
+        while (!repairs.isEmpty()) {
+            repairs.remove().run();
         }
     }
 

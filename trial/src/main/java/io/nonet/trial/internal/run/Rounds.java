@@ -10,7 +10,7 @@ import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.disturb.ShortTimers;
@@ -20,10 +20,10 @@ import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Dependency;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.rules.WithoutRound;
 import io.nonet.trial.internal.verdict.Recovery;
 import io.nonet.trial.internal.verdict.RoundJudge;
@@ -85,7 +85,7 @@ final class Rounds {
                             .forEach(round::add);
                 }
                 place.begins(round);
-                if (Disturber.of(round).needsShortTimers()) {
+                if (DisturbanceAction.of(round).needsShortTimers()) {
                     areBack = timers.apply(jobs, areBack);
                 }
                 run(round);
@@ -147,10 +147,10 @@ final class Rounds {
         rehearsal
                 .wayBack()
                 .ifPresentOrElse(
-                        disturber -> {
+                        action -> {
                             place.begins(back);
                             play(
-                                            round(back, disturber),
+                                            round(back, action),
                                             ending -> log.addInVain(
                                                     jobs,
                                                     Disturbance.WAY_BACK,
@@ -227,7 +227,7 @@ final class Rounds {
     }
 
     private boolean skipsForLackOfDependencies(Disturbance disturbance) {
-        if (!Disturber.of(disturbance).needsDependencies()
+        if (!DisturbanceAction.of(disturbance).needsDependencies()
                 || !setup.chosenDependencies().isEmpty()) {
             return false;
         }
@@ -295,11 +295,11 @@ final class Rounds {
         }
     }
 
-    private Round round(List<Disturbance> disturbances, Disturber disturber) {
+    private Round round(List<Disturbance> disturbances, DisturbanceAction action) {
         // The same victims, whichever cluster takes the disturbance.
         long seed =
                 new SplittableRandom(request.seed() + Round.label(disturbances).hashCode()).nextLong();
-        return new Round(setup, disturbances, disturber, new Random(seed));
+        return new Round(setup, disturbances, action, new Random(seed));
     }
 
     private void add(List<Disturbance> round, Played played) {
@@ -308,20 +308,21 @@ final class Rounds {
 
     /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */
     private Optional<Round> prepare(List<Disturbance> disturbances, Consumer<Ending> inVain) {
-        return prepare(disturbances, Disturber.of(disturbances).on(setup), inVain);
+        return prepare(disturbances, DisturbanceAction.of(disturbances).on(setup), inVain);
     }
 
-    private Optional<Round> prepare(List<Disturbance> disturbances, Disturber disturber, Consumer<Ending> inVain) {
+    private Optional<Round> prepare(List<Disturbance> disturbances, DisturbanceAction action, Consumer<Ending> inVain) {
         String label = Round.label(disturbances);
-        Round round = round(disturbances, disturber);
+        Round round = round(disturbances, action);
         try {
             story.step("prepare the jobs for " + label, () -> {
                 // A check_restart takes an attempt, and what an earlier round has left of those must not decide.
                 if (!areBack
-                        || (Disturber.of(disturbances).impact().has(Trait.FREEZES_TASK) && jobs.haveUsedUpAttempts())) {
+                        || (DisturbanceAction.of(disturbances).impact().has(DisturbanceEffect.FREEZES_TASK)
+                                && jobs.haveUsedUpAttempts())) {
                     restart();
                 }
-                if (Disturber.of(disturbances).needsDependencies()
+                if (DisturbanceAction.of(disturbances).needsDependencies()
                         && setup.dependencies().isEmpty()) {
                     setup.dependencies().addAll(Dependency.watch(cluster, jobs, round::prepare));
                 } else {
@@ -380,7 +381,7 @@ final class Rounds {
             }
             return Optional.empty();
         } finally {
-            areBack &= CleanUp.run(cluster.timeline(), "help the cluster to get ready", round::help);
+            areBack &= CleanUp.run(cluster.timeline(), "help the cluster to get ready", round::repair);
         }
     }
 

@@ -6,7 +6,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,7 +29,8 @@ public final class Shapes {
                 .map(job -> job.json().toString())
                 .collect(Collectors.joining())
                 .toLowerCase(Locale.ROOT);
-        List<Disturber> disturbers = disturbances.stream().map(Disturber::of).toList();
+        List<DisturbanceAction> actions =
+                disturbances.stream().map(DisturbanceAction::of).toList();
         Set<Driver> drivers = EnumSet.copyOf(full.drivers());
         // A task of another driver may call it, too. Envoy runs in it.
         if (!text.contains("docker") && !full.connect()) {
@@ -37,7 +38,7 @@ public final class Shapes {
         }
         Topology lean = full.toBuilder().drivers(drivers).build();
         boolean keepsServers = !full.nodeVersions().isEmpty()
-                || disturbers.stream().anyMatch(Disturber::needsAllServers)
+                || actions.stream().anyMatch(DisturbanceAction::needsAllServers)
                 || full.nodes().stream()
                         .anyMatch(node -> node.is(Role.NOMAD_CLIENT)
                                 ? node.name().startsWith("server-")

@@ -9,12 +9,12 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.AgentLoss;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,8 +61,8 @@ public final class Shares {
         this.together = plan.runs().stream()
                 .filter(one -> sharesRounds
                         && groups.stream().noneMatch(Group::isBatch)
-                        && Disturber.of(one) instanceof AgentLoss loss
-                        && (sparesAnAgent || !loss.impact().has(Trait.HITS_CLIENT)))
+                        && DisturbanceAction.of(one) instanceof AgentLoss loss
+                        && (sparesAnAgent || !loss.impact().has(DisturbanceEffect.HITS_CLIENT)))
                 .toList();
     }
 
@@ -136,8 +136,10 @@ public final class Shares {
         return rounds(disturbances)
                 .mapToLong(round -> round.equals(Selection.OF_RELEASE)
                         // The jobs start once more, and are rolled out twice.
-                        ? 3 * secondsOf(Disturber.of(Disturbance.RELEASE).impact())
-                        : secondsOf(Disturber.of(round).impact()))
+                        ? 3
+                                * secondsOf(DisturbanceAction.of(Disturbance.RELEASE)
+                                        .impact())
+                        : secondsOf(DisturbanceAction.of(round).impact()))
                 .sum();
     }
 
@@ -149,31 +151,31 @@ public final class Shares {
                 .flatMap(group -> group.checks().stream())
                 .mapToLong(check -> check.interval().toSeconds() * 2 / 3)
                 .reduce(hasSingle() ? CALM : 0, Math::max);
-        if (impact.has(Trait.FREEZES_TASK)
+        if (impact.has(DisturbanceEffect.FREEZES_TASK)
                 && groups.stream().flatMap(group -> group.checks().stream()).allMatch(check -> check.timeToRestart()
                         .isEmpty())) {
             return 10 + CALM;
         }
         long update =
                 Math.max(1, groups.stream().mapToLong(Shares::secondsOfUpdate).sum());
-        if (impact.has(Trait.BREAKS_RELEASE)) {
+        if (impact.has(DisturbanceEffect.BREAKS_RELEASE)) {
             // A version that dies late is usually rolled out, and then the old one.
             return 30L * groups.size() + (impact.kind() == Kind.CRASH ? 2 * update : 0);
         }
-        if (impact.has(Trait.UPDATES)) {
+        if (impact.has(DisturbanceEffect.UPDATES)) {
             return update;
         }
-        if (impact.has(Trait.DRAINS)) {
+        if (impact.has(DisturbanceEffect.DRAINS)) {
             return stop() + TO_START + CALM + toSettle;
         }
-        if (impact.has(Trait.KILLS_TASK)) {
+        if (impact.has(DisturbanceEffect.KILLS_TASK)) {
             return (15 + TO_START + CALM + toSettle)
                     * groups.stream()
                             .mapToInt(group -> group.lastingTasks().size())
                             .reduce(1, Math::max);
         }
         if (impact.kind() == Kind.INDIRECT) {
-            return 15 + CALM + (impact.has(Trait.HITS_CLIENT) ? toSettle : 0);
+            return 15 + CALM + (impact.has(DisturbanceEffect.HITS_CLIENT) ? toSettle : 0);
         }
         return 25 + TO_START + CALM + toSettle;
     }

@@ -2,9 +2,9 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,20 +36,20 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
     }
 
     public static TrialPlan of(Selection selection, Topology topology, List<Group> groups) {
-        return plan(selection, topology, disturber -> whyPointless(disturber, topology, groups));
+        return plan(selection, topology, action -> whyPointless(action, topology, groups));
     }
 
-    static Optional<String> whyPointless(Disturber disturber, Topology topology, List<Group> groups) {
+    static Optional<String> whyPointless(DisturbanceAction action, Topology topology, List<Group> groups) {
         if (groups.stream().anyMatch(Group::isBatch)) {
-            if (!disturber.suitsBatchJobs()) {
+            if (!action.suitsBatchJobs()) {
                 return Optional.of("it does not apply to a batch job");
             }
-            if (disturber.impact().has(Trait.TAKES_CLIENT_AWAY)
+            if (action.impact().has(DisturbanceEffect.TAKES_CLIENT_AWAY)
                     && groups.stream().allMatch(Group::isSystem)) {
                 return Optional.of("the work of a sysbatch job goes with its client");
             }
         }
-        return disturber.whyPointless(topology, groups);
+        return action.whyPointless(topology, groups);
     }
 
     /** The same for jobs that do not differ from their old versions. */
@@ -57,22 +57,22 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
         return plan(
                 selection,
                 topology,
-                disturber -> disturber.impact().has(Trait.CHANGES_FILE)
+                action -> action.impact().has(DisturbanceEffect.CHANGES_FILE)
                         ? Optional.of("the old version is the same job as the new one")
-                        : whyPointless(disturber, topology, groups));
+                        : whyPointless(action, topology, groups));
     }
 
     private static TrialPlan plan(
-            Selection selection, Topology topology, Function<Disturber, Optional<String>> whyPointless) {
+            Selection selection, Topology topology, Function<DisturbanceAction, Optional<String>> whyPointless) {
         List<Disturbance> runs = new ArrayList<>();
         List<Skip> skips = new ArrayList<>();
         for (Disturbance one : selection.all()) {
-            Disturber disturber = Disturber.of(one);
+            DisturbanceAction action = DisturbanceAction.of(one);
             Optional<String> lack = one.lackIn(topology);
             lack.map(nodes -> "it needs " + nodes)
                     .or(() -> Optional.of("no old version was given (--from)")
                             .filter(any -> Selection.OF_RELEASE.contains(one) && !selection.hasOldVersion()))
-                    .or(() -> whyPointless.apply(disturber))
+                    .or(() -> whyPointless.apply(action))
                     .ifPresentOrElse(
                             because -> skips.add(new Skip(one, selection.named().contains(one), because, lack)),
                             () -> runs.add(one));

@@ -18,6 +18,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -26,7 +27,6 @@ import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import io.nonet.trial.internal.store.Ledger;
 import java.io.IOException;
@@ -369,7 +369,7 @@ public final class Clients implements AutoCloseable {
     /** Begins a round, and sets how often the clients ask in it. */
     public void prepareFor(Impact impact) {
         isGraceful = impact.kind() == Kind.GRACEFUL;
-        throttle.setFullRate(isGraceful || impact.has(Trait.MAKES_UP_VALUES));
+        throttle.setFullRate(isGraceful || impact.has(DisturbanceEffect.MAKES_UP_VALUES));
     }
 
     /**

@@ -4,12 +4,12 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Trait;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -95,7 +95,7 @@ record Coverage(List<String> asked, List<String> notChecked) {
                         ? "work that your check does not look at"
                         : "whether the results of the work are right (--check COMMAND)");
         groups.stream()
-                .filter(group -> round.impact().has(Trait.KILLS_TASK)
+                .filter(group -> round.impact().has(DisturbanceEffect.KILLS_TASK)
                         && group.lastingTasks().size() > 1)
                 .forEach(group -> notChecked.add("a crash of any task of " + group + " but "
                         + group.lastingTasks().get(0)));

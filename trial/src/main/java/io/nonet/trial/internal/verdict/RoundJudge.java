@@ -9,9 +9,9 @@ import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.ReleaseFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.facts.Tolerance;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.rules.Report;
 import io.nonet.trial.internal.rules.Rules;
 import java.time.Duration;
@@ -73,8 +73,8 @@ public final class RoundJudge {
     private static Single single(GroupFacts facts, Report report) {
         boolean cameBack = facts.answersAgain()
                 && (facts.job.unhealthy().isEmpty() || facts.seen.hasHealthy())
-                && facts.job.sightings().stream()
-                        .noneMatch(seen -> seen instanceof Sighting.Looping loop
+                && facts.job.observations().stream()
+                        .noneMatch(seen -> seen instanceof JobObservation.Looping loop
                                 && loop.group().equals(facts.group.name()))
                 // Nonet itself has ended that hang.
                 && (facts.seen.wasSpared() || !report.found(FindingType.HANGS))

@@ -15,10 +15,10 @@ import io.nonet.observe.Observation.JobTried.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.SavedRounds;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.io.IOException;
@@ -109,7 +109,7 @@ class DiagnoserTest {
 
     @Test
     void aServiceWithoutACheckIsNotBlamedForIt() {
-        ExampleRound round = new ExampleRound(Kind.GRACEFUL, Trait.DRAINS).unreadyFor(2);
+        ExampleRound round = new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.DRAINS).unreadyFor(2);
         JobTried checked = round.verdict();
         JobTried unchecked =
                 round.group("'Services':[{'Name':'web','PortLabel':'http'}]").verdict();

@@ -28,7 +28,7 @@ public final class ExampleRound {
     public static final String WEB = "'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http'}]}]";
 
     private final Impact impact;
-    private final List<Sighting> sightings = new ArrayList<>();
+    private final List<JobObservation> observations = new ArrayList<>();
     private final List<BadRelease> releases = new ArrayList<>();
     private final List<Group> others = new ArrayList<>();
     private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
@@ -67,8 +67,8 @@ public final class ExampleRound {
         SAME_NAME
     }
 
-    public ExampleRound(Kind kind, Trait... traits) {
-        impact = Impact.of(kind, traits);
+    public ExampleRound(Kind kind, DisturbanceEffect... effects) {
+        impact = Impact.of(kind, effects);
     }
 
     public ExampleRound job(String jobType, int instances) {
@@ -98,8 +98,8 @@ public final class ExampleRound {
         return isSet ? with(flag) : this;
     }
 
-    public ExampleRound saw(Sighting sighting) {
-        sightings.add(sighting);
+    public ExampleRound saw(JobObservation observation) {
+        observations.add(observation);
         return this;
     }
 
@@ -209,7 +209,7 @@ public final class ExampleRound {
                 Substitutes.NONE,
                 listIf(Flag.MISSING_SERVICE, "Nobody provides db."),
                 List.of(),
-                sightings,
+                observations,
                 given(Flag.UNHEALTHY, "one is missing"),
                 Duration.ofSeconds(8),
                 listIf(Flag.LEFTOVER, "a process"),

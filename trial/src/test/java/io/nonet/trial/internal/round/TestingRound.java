@@ -29,7 +29,7 @@ public final class TestingRound {
     private final Impact impact;
     private final List<GroupRecord> groups = new ArrayList<>();
     private final List<Traffic> traffic = new ArrayList<>();
-    private final List<Sighting> sightings = new ArrayList<>();
+    private final List<JobObservation> observations = new ArrayList<>();
     private Limits limits = Limits.DEFAULT;
 
     public TestingRound(Impact impact) {
@@ -109,8 +109,8 @@ public final class TestingRound {
                 : Map.of(message.matches("\\d+") ? "exit_code" : "signal", message);
     }
 
-    public TestingRound saw(Sighting sighting) {
-        sightings.add(sighting);
+    public TestingRound saw(JobObservation observation) {
+        observations.add(observation);
         return this;
     }
 
@@ -151,7 +151,7 @@ public final class TestingRound {
                 Substitutes.NONE,
                 List.of(),
                 List.of(),
-                sightings,
+                observations,
                 Optional.empty(),
                 Duration.ZERO,
                 List.of(),

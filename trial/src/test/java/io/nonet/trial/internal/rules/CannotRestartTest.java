@@ -6,12 +6,12 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ class CannotRestartTest {
         Map<String, TaskState> tasks = new HashMap<>();
         events.forEach((task, own) -> tasks.put(task, new TaskState("dead", false, 0, null, null, own)));
 
-        JobTried result = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+        JobTried result = new TestingRound(Impact.of(Kind.CRASH, DisturbanceEffect.KILLS_TASK))
                 .group(GROUP, TestingJob.allocation("a", "g", "failed", tasks))
                 .verdict();
 

@@ -8,6 +8,7 @@ import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -15,7 +16,6 @@ import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +36,7 @@ class FragilePassTest {
                 isInGroup ? CHECK + ",'Tasks':[{'Name':'app'}]" : "'Tasks':[{'Name':'app'," + CHECK + "}]");
 
         assertThat(TestingRound.has(
-                        verdict(Impact.of(Kind.CRASH, Trait.KILLS_TASK), group, List.of(restartedAt(age))),
+                        verdict(Impact.of(Kind.CRASH, DisturbanceEffect.KILLS_TASK), group, List.of(restartedAt(age))),
                         "young-allocation"))
                 .isEqualTo(isNoted);
     }
@@ -49,7 +49,7 @@ class FragilePassTest {
         'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http','Interval':1000000000,'Timeout':1000000000,
         'CheckRestart':{'Limit':%d,'Grace':300000000000}}]}],'Tasks':[{'Name':'app','RestartPolicy':{'Delay':2000000000}}]""".formatted(limit));
 
-        assertThat(new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+        assertThat(new TestingRound(Impact.of(Kind.CRASH, DisturbanceEffect.KILLS_TASK))
                         .limits(new Limits(
                                 Duration.ofSeconds(3),
                                 Duration.ZERO,
@@ -75,13 +75,13 @@ class FragilePassTest {
         "TAKES_CLIENT_AWAY, 0, 80, b, false"
     })
     void anInstanceThatNeededOneMoreClientRestsOnIt(
-            Trait trait, int canaries, int port, String client, boolean isNoted) {
+            DisturbanceEffect effect, int canaries, int port, String client, boolean isNoted) {
         Group group = TestingGroups.group("""
                 'Update':{'Canary':%d},'Networks':[{'%sPorts':[{'Label':'http','Value':%d}]}],
                 'Services':[{'Name':'web','PortLabel':'http'}]""".formatted(canaries, port == 0 ? "Dynamic" : "Reserved", port));
 
         assertThat(TestingRound.has(
-                        verdict(Impact.of(Kind.GRACEFUL, trait), group, List.of(on(client))), "spare-client"))
+                        verdict(Impact.of(Kind.GRACEFUL, effect), group, List.of(on(client))), "spare-client"))
                 .isEqualTo(isNoted);
     }
 

@@ -8,15 +8,15 @@ import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +57,7 @@ class NomadCausesTest {
         Group front =
                 TestingGroups.group(WEB + "'Tasks':[{'Templates':[{'EmbeddedTmpl':'{{ " + function + " `api` }}'}]}]");
         Group back = TestingGroups.group("'Services':[{'Name':'api','Provider':'nomad','Checks':[{'Type':'http'}]}]");
-        JobTried result = failing(Impact.of(Kind.GRACEFUL, Trait.DRAINS), front, error)
+        JobTried result = failing(Impact.of(Kind.GRACEFUL, DisturbanceEffect.DRAINS), front, error)
                 .group(front)
                 .group(back, run("a", "running", "t Started"))
                 .verdict();
@@ -70,7 +70,7 @@ class NomadCausesTest {
     void groupsThatShareAServiceMayShareAClient(String client, boolean isCause) {
         Group first = TestingGroups.ofType("service", 1, WEB + "'Tasks':[{'Name':'one'}]");
         Group second = TestingGroups.ofType("service", 1, WEB + "'Tasks':[{'Name':'two'}]");
-        JobTried result = failing(Impact.of(Kind.GRACEFUL, Trait.HITS_CLIENT), first, "refused")
+        JobTried result = failing(Impact.of(Kind.GRACEFUL, DisturbanceEffect.HITS_CLIENT), first, "refused")
                 .group(first, TestingJob.allocation("aaaaaaaa", "g", "a", "running", Map.of()))
                 .group(second, TestingJob.allocation("bbbbbbbb", "g", client, "running", Map.of()))
                 .verdict();
@@ -82,7 +82,7 @@ class NomadCausesTest {
     @CsvSource({"system, true", "service, false"})
     void anUpdateOfASystemJobDoesNotWaitForHealth(String type, boolean isCause) {
         Group group = TestingGroups.ofType(type, 2, WEB + "'Tasks':[{'Name':'t'}]");
-        JobTried result = failing(Impact.of(Kind.GRACEFUL, Trait.UPDATES), group, "refused")
+        JobTried result = failing(Impact.of(Kind.GRACEFUL, DisturbanceEffect.UPDATES), group, "refused")
                 .group(
                         group,
                         List.of(),
@@ -104,7 +104,7 @@ class NomadCausesTest {
         Group group = TestingGroups.group(WEB + fields);
 
         assertThat(TestingRound.has(
-                        new TestingRound(Impact.of(Kind.GRACEFUL, Trait.UPDATES))
+                        new TestingRound(Impact.of(Kind.GRACEFUL, DisturbanceEffect.UPDATES))
                                 .group(group)
                                 .verdict(),
                         "scaled-count"))
@@ -136,7 +136,7 @@ class NomadCausesTest {
                 "'Tasks':[{%s'Name':'t','ShutdownDelay':5000000000},{'Name':'p','Leader':%s,'ShutdownDelay':%d}]"
                         .formatted(WEB, isLeader, Duration.ofSeconds(delay).toNanos()));
 
-        assertThat(new TestingRound(Impact.of(Kind.GRACEFUL, Trait.DRAINS))
+        assertThat(new TestingRound(Impact.of(Kind.GRACEFUL, DisturbanceEffect.DRAINS))
                         .requests(TestingRound.tenSeconds(
                                 ServiceProbe.ofChecks(List.of(group)).get(0), "502", failing))
                         .group(group, run("a", "complete", "p Killing, t Killing"))
@@ -172,7 +172,7 @@ class NomadCausesTest {
         Group group = TestingGroups.group(WEB + "'Tasks':[{'Name':'t'}]");
         JobTried result = new TestingRound(Impact.of(Kind.INDIRECT))
                 .group(group)
-                .saw(new Sighting.Retries("Nomad", List.of("task t"), false))
+                .saw(new JobObservation.Retries("Nomad", List.of("task t"), false))
                 .verdict();
 
         assertThat(result.findings()).map(Finding::id).containsExactly("template-gave-up", "limited-retries");

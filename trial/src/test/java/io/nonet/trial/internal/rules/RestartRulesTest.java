@@ -2,16 +2,16 @@ package io.nonet.trial.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation.Crashed;
+import io.nonet.trial.internal.round.JobObservation.Hung;
+import io.nonet.trial.internal.round.JobObservation.NoArtifact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Sighting.Crashed;
-import io.nonet.trial.internal.round.Sighting.Hung;
-import io.nonet.trial.internal.round.Sighting.NoArtifact;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ class RestartRulesTest {
             String check, int count, boolean wasNoticed, boolean wasRestarted, @Nullable Long computed, String told) {
         Group group = TestingGroups.ofType("service", count, WEB.formatted(check) + "'Tasks':[{'Name':'t'}]");
 
-        assertThat(answering(Impact.of(Kind.CRASH, Trait.FREEZES_TASK), group)
+        assertThat(answering(Impact.of(Kind.CRASH, DisturbanceEffect.FREEZES_TASK), group)
                         .saw(new Hung(
                                 "g",
                                 "task t",
@@ -62,7 +62,7 @@ class RestartRulesTest {
             String type, String policy, boolean isUsedUp, boolean isGone, String told) {
         Group group = TestingGroups.ofType(type, 2, WEB.formatted("http") + policy + ",'Tasks':[{'Name':'t'}]");
 
-        assertThat(answering(Impact.of(Kind.OUTAGE, Trait.USES_UP_ATTEMPTS), group)
+        assertThat(answering(Impact.of(Kind.OUTAGE, DisturbanceEffect.USES_UP_ATTEMPTS), group)
                         .saw(new Crashed("g", "t", 3, isUsedUp, isGone))
                         .told())
                 .isEqualTo(told);
@@ -76,7 +76,7 @@ class RestartRulesTest {
     void aDownloadThatFailsUsesUpAttemptsToo(String type, String told) {
         Group group = TestingGroups.ofType(type, 2, WEB.formatted("http") + "'Tasks':[{'Name':'t'}]");
 
-        assertThat(answering(Impact.of(Kind.OUTAGE, Trait.DRAINS), group)
+        assertThat(answering(Impact.of(Kind.OUTAGE, DisturbanceEffect.DRAINS), group)
                         .saw(new NoArtifact("g", "t", 0, 1))
                         .told())
                 .isEqualTo(told);

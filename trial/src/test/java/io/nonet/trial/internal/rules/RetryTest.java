@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ class RetryTest {
     @ParameterizedTest
     @CsvSource({"a bx a b, false, FAILED, true", "a bx a b, true, PASSED, true", "a bx ax b, true, FAILED, false"})
     void onlyTheUserCanSayThatCallersRetry(String story, boolean retries, Verdict verdict, boolean isNoted) {
-        JobTried result = new TestingRound(Impact.of(Kind.GRACEFUL, Trait.DRAINS))
+        JobTried result = new TestingRound(Impact.of(Kind.GRACEFUL, DisturbanceEffect.DRAINS))
                 .limits(new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), retries, false))
                 .group(TestingGroups.group("'Services':[{'Name':'web','PortLabel':'http'}]"))
                 .requests(requests(story))

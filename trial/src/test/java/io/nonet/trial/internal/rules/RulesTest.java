@@ -16,30 +16,30 @@ import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.ExampleRound.Flag;
+import io.nonet.trial.internal.round.JobObservation;
+import io.nonet.trial.internal.round.JobObservation.CanaryRequests;
+import io.nonet.trial.internal.round.JobObservation.Crashed;
+import io.nonet.trial.internal.round.JobObservation.Hung;
+import io.nonet.trial.internal.round.JobObservation.Launches;
+import io.nonet.trial.internal.round.JobObservation.MissedCalls;
+import io.nonet.trial.internal.round.JobObservation.NoArtifact;
+import io.nonet.trial.internal.round.JobObservation.PromotedByHand;
+import io.nonet.trial.internal.round.JobObservation.Replaced;
+import io.nonet.trial.internal.round.JobObservation.Retries;
+import io.nonet.trial.internal.round.JobObservation.Sealed;
+import io.nonet.trial.internal.round.JobObservation.StillLacking;
+import io.nonet.trial.internal.round.JobObservation.StillThere;
+import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
+import io.nonet.trial.internal.round.JobObservation.Unmoved;
+import io.nonet.trial.internal.round.JobObservation.WithoutConsul;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Sighting.CanaryRequests;
-import io.nonet.trial.internal.round.Sighting.Crashed;
-import io.nonet.trial.internal.round.Sighting.Hung;
-import io.nonet.trial.internal.round.Sighting.Launches;
-import io.nonet.trial.internal.round.Sighting.MissedCalls;
-import io.nonet.trial.internal.round.Sighting.NoArtifact;
-import io.nonet.trial.internal.round.Sighting.PromotedByHand;
-import io.nonet.trial.internal.round.Sighting.Replaced;
-import io.nonet.trial.internal.round.Sighting.Retries;
-import io.nonet.trial.internal.round.Sighting.Sealed;
-import io.nonet.trial.internal.round.Sighting.StillLacking;
-import io.nonet.trial.internal.round.Sighting.StillThere;
-import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
-import io.nonet.trial.internal.round.Sighting.Unmoved;
-import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 import io.nonet.trial.internal.round.TestingDisks;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -64,16 +64,16 @@ class RulesTest {
     private static final String KILL = "t Signaling=SIGKILL, t Terminated=137";
     private static final String RENDERED = "t Restart Signaled=Template re-rendered";
     private static final String RUN = "t Started, t Terminated=0";
-    private static final Sighting CRASHED = new Crashed("g", "t", 3, true, false);
+    private static final JobObservation CRASHED = new Crashed("g", "t", 3, true, false);
 
     /** The rule fires if the argument is true. */
     private static final Map<Class<?>, Function<Boolean, ExampleRound>> EXAMPLES = new HashMap<>();
 
     static {
-        EXAMPLES.put(
-                DisturbanceNote.class, on -> calm().saw(on ? new Sighting.Missed("why") : new Launches(0, 0, false)));
+        EXAMPLES.put(DisturbanceNote.class, on -> calm().saw(
+                        on ? new JobObservation.Missed("why") : new Launches(0, 0, false)));
         EXAMPLES.put(NoReplacement.class, on -> crash().saw(
-                        on ? new StillLacking("client", SECOND, "one") : new Sighting.Missed("why")));
+                        on ? new StillLacking("client", SECOND, "one") : new JobObservation.Missed("why")));
         EXAMPLES.put(StuckDrain.class, on -> drain().saw(
                         on ? new StillThere("g", "client", SECOND, NONE, NONE) : new Unmoved("g", 1, "client", NONE)));
         EXAMPLES.put(
@@ -89,7 +89,7 @@ class RulesTest {
                 TemplateGaveUp.class, on -> outage().saw(new Retries("Vault", on ? List.of("t") : List.of(), false)));
         EXAMPLES.put(NeedsConsul.class, on -> outage().saw(new WithoutConsul(0, SECOND.toNanos()))
                 .failing(on ? 0 : 2, 3));
-        EXAMPLES.put(NoToken.class, on -> drain().saw(on ? new Sealed(true, false) : new Sighting.Missed("why")));
+        EXAMPLES.put(NoToken.class, on -> drain().saw(on ? new Sealed(true, false) : new JobObservation.Missed("why")));
         EXAMPLES.put(Hang.class, on -> crash().saw(
                         on ? new Hung("g", "t", SECOND, true, false, Optional.empty()) : CRASHED));
         EXAMPLES.put(MissingArtifact.class, on -> outage().saw(on ? new NoArtifact("g", "t", 0, 1) : CRASHED));
@@ -97,10 +97,10 @@ class RulesTest {
         EXAMPLES.put(RestartPolicy.class, on -> crash().saw(new Crashed("g", "t", 3, true, !on)));
         EXAMPLES.put(MissedLaunch.class, on -> outage().saw(new Launches(on ? 3 : 0, 0, true)));
         EXAMPLES.put(DependencyFailure.class, on -> outage().saw(
-                        on ? new MissedCalls("g", "db", "why") : new Sighting.Missed("why")));
+                        on ? new MissedCalls("g", "db", "why") : new JobObservation.Missed("why")));
         EXAMPLES.put(
                 OtherVersion.class, on -> crash().events("t Killing=Template failed" + (on ? " to send signals" : "")));
-        EXAMPLES.put(StaleRegistration.class, on -> new ExampleRound(Kind.CRASH, Trait.TAKES_CLIENT_AWAY)
+        EXAMPLES.put(StaleRegistration.class, on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.TAKES_CLIENT_AWAY)
                 .group(on ? "'Services':[{'Name':'web','PortLabel':'http'}]" : WEB)
                 .failing(9, 10)
                 .with(Flag.STILL_FAILING, Flag.REPLACED));
@@ -141,15 +141,16 @@ class RulesTest {
         EXAMPLES.put(FailedCheck.class, on -> crash().check("..", on ? "x" : "."));
         EXAMPLES.put(NeedlessReplacement.class, on -> (on ? calm() : drain()).with(Flag.REPLACED));
         EXAMPLES.put(DuplicateName.class, on -> drain().with(Flag.SAME_NAME).job(on ? "service" : "system", 2));
-        EXAMPLES.put(
-                SlowPowerOn.class, on -> new ExampleRound(Kind.OUTAGE, Trait.CUTS_ALL_POWER).maxOutage(on ? 7 : 9));
+        EXAMPLES.put(SlowPowerOn.class, on -> new ExampleRound(Kind.OUTAGE, DisturbanceEffect.CUTS_ALL_POWER)
+                .maxOutage(on ? 7 : 9));
         EXAMPLES.put(LeftOver.class, on -> drain().with(Flag.LEFTOVER, on));
         EXAMPLES.put(
                 TemplateRestart.class,
                 on -> failed("t Restart Signaled=" + (on ? "Template re-rendered" : "User requested it")));
-        EXAMPLES.put(CheckRestart.class, on -> (on ? crash() : new ExampleRound(Kind.CRASH, Trait.FREEZES_TASK))
-                .failing(1, 9)
-                .events("t Restart Signaled=healthcheck"));
+        EXAMPLES.put(
+                CheckRestart.class, on -> (on ? crash() : new ExampleRound(Kind.CRASH, DisturbanceEffect.FREEZES_TASK))
+                        .failing(1, 9)
+                        .events("t Restart Signaled=healthcheck"));
         EXAMPLES.put(
                 VaultLogin.class,
                 on -> failed("t Killing=" + (on ? "Vault: failed to derive vault token" : "Sent interrupt")));
@@ -187,7 +188,7 @@ class RulesTest {
         EXAMPLES.put(VolumeUsedTwice.class, on -> update().group("'Volumes':{'data':{'Type':'host'}}")
                 .lostWrites(5)
                 .with(Flag.THIRD_COPY, on));
-        EXAMPLES.put(SplitBrain.class, on -> new ExampleRound(Kind.CRASH, Trait.CUTS_PEERS)
+        EXAMPLES.put(SplitBrain.class, on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.CUTS_PEERS)
                 .with(Flag.ONE_WRITER)
                 .lostWrites(5)
                 .events(on ? "t Started" : KILL));
@@ -214,7 +215,8 @@ class RulesTest {
         EXAMPLES.put(NothingMounted.class, on -> crash().lostWrites(5)
                 .events(KILL + ", t Started")
                 .disks(declaring(on ? Set.of("/data") : Set.of())));
-        EXAMPLES.put(MovedMount.class, on -> new ExampleRound(Kind.GRACEFUL, Trait.UPDATES, Trait.CHANGES_FILE)
+        EXAMPLES.put(MovedMount.class, on -> new ExampleRound(
+                        Kind.GRACEFUL, DisturbanceEffect.UPDATES, DisturbanceEffect.CHANGES_FILE)
                 .lostWrites(5)
                 .disks(replaced(
                         TestingDisks.volume("old", "/db/wal a"),
@@ -230,12 +232,12 @@ class RulesTest {
         EXAMPLES.put(
                 ReleaseSettings.class,
                 on -> badRelease().release(Outcome.STOPPED, 2).job(on ? "service" : "system", 2));
-        EXAMPLES.put(LimitedRestarts.class, on -> new ExampleRound(Kind.CRASH, Trait.USES_UP_ATTEMPTS)
+        EXAMPLES.put(LimitedRestarts.class, on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.USES_UP_ATTEMPTS)
                 .with(Flag.UNHEALTHY)
                 .saw(CRASHED)
                 .job(on ? "system" : "service", 2));
         EXAMPLES.put(NoShutdownDelay.class, on -> drain().failing(3, 4).group(on ? WEB : DELAY));
-        EXAMPLES.put(OneDatacenter.class, on -> new ExampleRound(Kind.CRASH, Trait.HITS_DATACENTER)
+        EXAMPLES.put(OneDatacenter.class, on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.HITS_DATACENTER)
                 .failing(1, 9)
                 .job("service", on ? 2 : 1));
         EXAMPLES.put(
@@ -272,7 +274,7 @@ class RulesTest {
                 .failing(0, 9));
         EXAMPLES.put(LastEvent.class, on -> failed(on ? "t Started" : "t Terminated=1"));
         EXAMPLES.put(Pinned.class, on -> (on ? drain() : crash()).with(Flag.PINNED));
-        EXAMPLES.put(MadeUpValue.class, on -> new ExampleRound(Kind.INDIRECT, Trait.MAKES_UP_VALUES)
+        EXAMPLES.put(MadeUpValue.class, on -> new ExampleRound(Kind.INDIRECT, DisturbanceEffect.MAKES_UP_VALUES)
                 .failing(3, 4)
                 .with(Flag.UNHEALTHY, on));
         EXAMPLES.put(ImagePull.class, on -> drain().events("t Driver=Downloading image")
@@ -294,15 +296,16 @@ class RulesTest {
         EXAMPLES.put(PollingBalancer.class, on -> drain().group(
                         WEB.replace("'Checks'", "'Tags':['traefik.enable=true'],'Checks'"))
                 .group("'ShutdownDelay':" + (on ? 5 : 20) + "000000000"));
-        EXAMPLES.put(RestartLoop.class, on -> crash().saw(on ? new Sighting.Looping("g", "t") : CRASHED));
+        EXAMPLES.put(RestartLoop.class, on -> crash().saw(on ? new JobObservation.Looping("g", "t") : CRASHED));
         EXAMPLES.put(KilledInShutdown.class, on -> drain().group(task("'KillTimeout':1"))
                 .with(Flag.UNHEALTHY)
                 .events("t Killing, t Terminated=" + (on ? 137 : 0), "t Started, t Terminated=1"));
-        EXAMPLES.put(StoppedOnReconnect.class, on -> new ExampleRound(Kind.GRACEFUL, Trait.DISCONNECTS_CLIENTS)
-                .failing(1, 9)
-                .group(on ? WEB : "'MaxClientDisconnect':60000000000"));
+        EXAMPLES.put(
+                StoppedOnReconnect.class, on -> new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.DISCONNECTS_CLIENTS)
+                        .failing(1, 9)
+                        .group(on ? WEB : "'MaxClientDisconnect':60000000000"));
         EXAMPLES.put(ChangeOutcome.class, on -> outage().saw(
-                        on ? new Sighting.StepFailed(1, "step", "why") : new Sighting.Restored()));
+                        on ? new JobObservation.StepFailed(1, "step", "why") : new JobObservation.Restored()));
         EXAMPLES.put(NotChecked.class, on -> crash().with(Flag.NO_REQUESTS, on));
     }
 
@@ -432,23 +435,27 @@ class RulesTest {
     }
 
     private static ExampleRound crash() {
-        return new ExampleRound(Kind.CRASH, Trait.KILLS_TASK);
+        return new ExampleRound(Kind.CRASH, DisturbanceEffect.KILLS_TASK);
     }
 
     private static ExampleRound drain() {
-        return new ExampleRound(Kind.GRACEFUL, Trait.DRAINS, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+        return new ExampleRound(
+                Kind.GRACEFUL,
+                DisturbanceEffect.DRAINS,
+                DisturbanceEffect.HITS_CLIENT,
+                DisturbanceEffect.TAKES_CLIENT_AWAY);
     }
 
     private static ExampleRound update() {
-        return new ExampleRound(Kind.GRACEFUL, Trait.UPDATES);
+        return new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.UPDATES);
     }
 
     private static ExampleRound rollback() {
-        return new ExampleRound(Kind.GRACEFUL, Trait.UPDATES, Trait.GOES_BACK);
+        return new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.UPDATES, DisturbanceEffect.GOES_BACK);
     }
 
     private static ExampleRound badRelease() {
-        return new ExampleRound(Kind.GRACEFUL, Trait.UPDATES, Trait.BREAKS_RELEASE);
+        return new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.UPDATES, DisturbanceEffect.BREAKS_RELEASE);
     }
 
     private static ExampleRound batch() {
@@ -476,7 +483,7 @@ class RulesTest {
         return task("'Templates':[{'EmbeddedTmpl':'{{ " + function + " `api` }}','ChangeMode':'" + mode + "'}]");
     }
 
-    private static Sighting replaces(String group) {
+    private static JobObservation replaces(String group) {
         return new Replaced(List.of(TestingGroups.group(group)), NONE);
     }
 

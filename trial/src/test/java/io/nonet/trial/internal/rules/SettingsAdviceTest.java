@@ -11,7 +11,7 @@ import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.trial.internal.advice.ReleaseAdvice;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.BadRelease;
@@ -340,7 +340,7 @@ class SettingsAdviceTest {
     }
 
     private static Impact impact(Disturbance disturbance) {
-        return Disturber.of(disturbance).impact();
+        return DisturbanceAction.of(disturbance).impact();
     }
 
     private static List<Advice> of(Seen symptoms, JobSpec job, String nomad) {

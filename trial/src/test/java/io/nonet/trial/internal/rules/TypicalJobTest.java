@@ -7,12 +7,12 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.ExampleRound.Flag;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.TestingDisks;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,7 @@ class TypicalJobTest {
 
     @Test
     void aCrashGetsItsCauseAndNoRetry() {
-        JobTried result = new ExampleRound(Kind.GRACEFUL, Trait.UPDATES)
+        JobTried result = new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.UPDATES)
                 .failing(3, 3.05)
                 .events("t Terminated=OOM Killed")
                 .verdict();
@@ -94,8 +94,9 @@ class TypicalJobTest {
 
     @Test
     void aTaskInALoopHasNotComeBack() {
-        JobTried result =
-                drain(1).with(Flag.RECOVERY).saw(new Sighting.Looping("g", "t")).verdict();
+        JobTried result = drain(1).with(Flag.RECOVERY)
+                .saw(new JobObservation.Looping("g", "t"))
+                .verdict();
 
         assertThat(result.verdict()).isEqualTo(Verdict.FAILED);
         assertThat(result.details().orElseThrow().singles())
@@ -161,7 +162,7 @@ class TypicalJobTest {
     void aCheckRestartOutlastsARestartWithTheIntervalThatIsAdvised() {
         JobTried result = drain(1).group(
                         "'Services':[{'Name':'web','Checks':[{'Type':'http','Interval':30000000000}]}]")
-                .saw(new Sighting.Hung("g", "t", Duration.ofSeconds(9), false, false, Optional.empty()))
+                .saw(new JobObservation.Hung("g", "t", Duration.ofSeconds(9), false, false, Optional.empty()))
                 .verdict();
 
         assertThat(result.advice())
@@ -205,7 +206,7 @@ class TypicalJobTest {
     }
 
     private static ExampleRound drain(int count) {
-        return new ExampleRound(Kind.GRACEFUL, Trait.DRAINS)
+        return new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.DRAINS)
                 .job("service", count)
                 .events("t Started")
                 .failing(1, 9);

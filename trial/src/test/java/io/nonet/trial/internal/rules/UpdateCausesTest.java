@@ -9,6 +9,7 @@ import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -16,7 +17,6 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UpdateCausesTest {
     private static final long SECOND = 1_000_000_000;
-    private static final Impact UPDATE = Impact.of(Kind.GRACEFUL, Trait.UPDATES);
+    private static final Impact UPDATE = Impact.of(Kind.GRACEFUL, DisturbanceEffect.UPDATES);
     private static final String MEMBER = """
             {'Name':'%1$s','Services':[{'Name':'store','PortLabel':'client'},{'Name':'%1$s','PortLabel':'peer'}],
                 'Tasks':[{'Name':'main','Env':{'PEERS':'%2$s'}}]}""";

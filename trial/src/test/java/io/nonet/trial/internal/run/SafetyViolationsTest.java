@@ -9,12 +9,12 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.ExampleRound.Flag;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.rules.WithoutRound;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class SafetyViolationsTest {
         return List.of(
                 new ExampleRound(Kind.INDIRECT).with(Flag.TROUBLE),
                 new ExampleRound(Kind.CRASH).events("t Driver=Downloading image"),
-                new ExampleRound(Kind.INDIRECT, Trait.MAKES_UP_VALUES));
+                new ExampleRound(Kind.INDIRECT, DisturbanceEffect.MAKES_UP_VALUES));
     }
 
     @ParameterizedTest

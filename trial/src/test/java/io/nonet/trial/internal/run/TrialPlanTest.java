@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.util.List;
@@ -109,7 +109,7 @@ class TrialPlanTest {
     @Test
     void thoseThatShortenTimersComeLast() {
         assertThat(Disturbance.chosen("all").stream()
-                        .map(one -> Disturber.of(one).needsShortTimers())
+                        .map(one -> DisturbanceAction.of(one).needsShortTimers())
                         .toList())
                 .isSorted();
     }

@@ -10,6 +10,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -19,7 +20,6 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.TestingDisks;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
-import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ class ClaimsTest {
             SERVICE + ",'Tasks':[{'Name':'db','Driver':'docker','Env':{'JOIN':'web.service.consul'}}]");
     private static final ServiceProbe HTTP = TestingGroups.probe("{'Type':'http'}");
     private static final ServiceProbe TCP = TestingGroups.probe("{'Type':'tcp'}");
-    private static final Impact UPDATE = Impact.of(Kind.GRACEFUL, Trait.UPDATES);
+    private static final Impact UPDATE = Impact.of(Kind.GRACEFUL, DisturbanceEffect.UPDATES);
     private static final DiskRecord LOST_FILES =
             TestingDisks.replaced(TestingDisks.container("old", "/db/wal a SYNCED"), TestingDisks.container("new"));
 
@@ -140,8 +140,8 @@ class ClaimsTest {
 
     @ParameterizedTest
     @CsvSource({"KILLS_TASK, one-writer", "CUTS_PEERS, split-brain"})
-    void aStoreWithOneWriterIsToldWhyItsReplicasDidNotKeepItsWrites(Trait trait, String cause) {
-        JobTried result = new TestingRound(Impact.of(Kind.CRASH, trait))
+    void aStoreWithOneWriterIsToldWhyItsReplicasDidNotKeepItsWrites(DisturbanceEffect effect, String cause) {
+        JobTried result = new TestingRound(Impact.of(Kind.CRASH, effect))
                 .group(WITH_PEERS)
                 .traffic(tenSeconds(TCP.writing("Redis"), ""), writes("db", 5, 0, true), Optional.empty())
                 .verdict();
@@ -158,7 +158,7 @@ class ClaimsTest {
         Group single = TestingGroups.of(TestingJob.job("{'Name':'g','Count':1," + SERVICE + "}"), 1, "1.6.3");
         DiskRecord disks =
                 new DiskRecord(Map.of(), List.of(), false, path.isEmpty() ? Set.of() : Set.of(path), Optional.empty());
-        TestingRound round = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+        TestingRound round = new TestingRound(Impact.of(Kind.CRASH, DisturbanceEffect.KILLS_TASK))
                 .restarted(single, disks)
                 .requests(tenSeconds(HTTP, "timeout", 1, 2, 3, 4, 5, 6, 7));
 
@@ -182,7 +182,7 @@ class ClaimsTest {
     @CsvSource({"5, true, true", "5, false, false", "0, true, false"})
     void recordsThatAreLostWithoutAFileWereNeverSaved(int lost, boolean sawFiles, boolean isCause) {
         List<DiskRecord.Change> changes = sawFiles ? List.of(new DiskRecord.Change(List.of(), List.of())) : List.of();
-        JobTried result = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+        JobTried result = new TestingRound(Impact.of(Kind.CRASH, DisturbanceEffect.KILLS_TASK))
                 .group(GROUP, new DiskRecord(Map.of(), changes, false, Set.of(), Optional.empty()))
                 .traffic(tenSeconds(TCP.writingOverHttp(), ""), writes("", lost, 0, false), Optional.empty())
                 .verdict();
@@ -193,7 +193,7 @@ class ClaimsTest {
     @Test
     void twoMembersThatTakeNoWritesAloneLackAQuorum() {
         Integer[] failing = {1, 2, 3, 4, 5, 6, 7};
-        TestingRound round = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+        TestingRound round = new TestingRound(Impact.of(Kind.CRASH, DisturbanceEffect.KILLS_TASK))
                 .limits(new Limits(
                         Duration.ofSeconds(3),
                         Duration.ZERO,

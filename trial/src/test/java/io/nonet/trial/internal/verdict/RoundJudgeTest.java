@@ -13,6 +13,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
@@ -26,7 +27,6 @@ import io.nonet.trial.internal.round.SavedRounds;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.TestingGroups;
-import io.nonet.trial.internal.round.Trait;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -165,7 +165,7 @@ class RoundJudgeTest {
         ServiceProbe probe =
                 ServiceProbe.ofChecks(List.of(groups.get(0).group())).get(0);
         return round(
-                Impact.of(Kind.GRACEFUL, Trait.DRAINS),
+                Impact.of(Kind.GRACEFUL, DisturbanceEffect.DRAINS),
                 List.of(new RoundRecord.Traffic(
                         new Requests(probe, requests, 0, 60 * SECOND),
                         Optional.empty(),

@@ -13,17 +13,17 @@ import java.util.stream.Stream;
  * @param isDefault whether a trial runs it unasked. It does not if that takes minutes, or shows only what the reason says
  * @param isForAvailability whether a trial leaves it out if recovery is the goal
  */
-public record Occasion(String reason, boolean isDefault, boolean isForAvailability) {
-    public Occasion(String reason, boolean isDefault) {
+public record SelectionReason(String reason, boolean isDefault, boolean isForAvailability) {
+    public SelectionReason(String reason, boolean isDefault) {
         this(reason, isDefault, false);
     }
 
-    static Occasion toRun(String reason) {
-        return new Occasion(reason, true);
+    static SelectionReason toRun(String reason) {
+        return new SelectionReason(reason, true);
     }
 
-    static Occasion toOffer(String reason) {
-        return new Occasion(reason, false);
+    static SelectionReason toOffer(String reason) {
+        return new SelectionReason(reason, false);
     }
 
     /** For a group with a template of this kind. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class PatienceTest {
+class TimeoutRetryTest {
     private static final int REFUSES = -1;
     private static final int NEVER = Integer.MAX_VALUE;
 
@@ -53,13 +53,13 @@ class PatienceTest {
 
     @Test
     void silenceIsAFactAfterThirtySeconds() {
-        assertThatThrownBy(() -> first(false, NEVER)).matches(Patience::isTimeout);
+        assertThatThrownBy(() -> first(false, NEVER)).matches(TimeoutRetry::isTimeout);
         assertThat(limits).containsExactly(2L, 4L, 8L, 16L);
     }
 
     @Test
     void silenceWithAReasonIsAFactAtOnce() {
-        assertThatThrownBy(() -> first(true, 10)).matches(Patience::isTimeout);
+        assertThatThrownBy(() -> first(true, 10)).matches(TimeoutRetry::isTimeout);
         assertThat(limits).hasSize(1);
     }
 
@@ -67,7 +67,7 @@ class PatienceTest {
     void anInterruptEndsIt() {
         Thread.currentThread().interrupt();
         try {
-            assertThatThrownBy(() -> first(false, 10)).matches(Patience::isTimeout);
+            assertThatThrownBy(() -> first(false, 10)).matches(TimeoutRetry::isTimeout);
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }
@@ -76,7 +76,7 @@ class PatienceTest {
     /** Calls a server that answers after these failures. */
     private static int attemptsAfter(IOException... failures) {
         AtomicInteger attempts = new AtomicInteger();
-        return Patience.call(
+        return TimeoutRetry.call(
                 Duration.ofSeconds(2),
                 limit -> {
                     int attempt = attempts.incrementAndGet();
@@ -90,7 +90,7 @@ class PatienceTest {
 
     /** @param servers the seconds that each takes */
     private int first(boolean isExplained, Integer... servers) {
-        return Patience.firstOf(
+        return TimeoutRetry.firstOf(
                 List.of(servers),
                 Duration.ofSeconds(2),
                 (seconds, limit) -> {

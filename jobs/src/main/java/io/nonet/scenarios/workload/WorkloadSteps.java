@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * <p>From {@link #begin} on Nomad and Consul are {@linkplain NomadConsulComparison compared}; {@link #close} checks that they agreed.
  */
-public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison comparison)
+public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison comparison)
         implements ClusterStory, AutoCloseable {
     /** About two seconds of traffic. */
     public static final int ENOUGH_ANSWERS = 100;
@@ -40,8 +40,8 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
     /** Time limit for new allocations to get healthy. */
     public static final Duration GET_HEALTHY = Duration.ofSeconds(Math.round(HEALTHY.limit()));
 
-    public static WorkloadStory begin(Cluster cluster, Story story) {
-        return new WorkloadStory(cluster, story, NomadConsulComparison.watch(cluster));
+    public static WorkloadSteps begin(Cluster cluster, Story story) {
+        return new WorkloadSteps(cluster, story, NomadConsulComparison.watch(cluster));
     }
 
     /** Runs one of the jobs in this artifact, and waits until this number of allocations is healthy. */

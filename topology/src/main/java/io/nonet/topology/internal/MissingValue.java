@@ -10,18 +10,18 @@ import java.util.stream.Collectors;
  * Stands in a text for a value that a template lacks. It is a word to {@link HclLexer}, so the text can be read around it. Its name is that
  * of the variable, and empty if no variable would fill it.
  */
-public final class Hole {
+public final class MissingValue {
     private static final String MARK = "\u01C2";
     private static final Pattern ONE = Pattern.compile(MARK + "[\u01C3\u01C1]?([\\w.-]*+)" + MARK);
 
-    private Hole() {}
+    private MissingValue() {}
 
     public static String of(String name) {
         return MARK + name.replaceAll("[^\\w.-]", "_") + MARK;
     }
 
     public static String of(Collection<String> names) {
-        return names.isEmpty() ? of("") : names.stream().map(Hole::of).collect(Collectors.joining());
+        return names.isEmpty() ? of("") : names.stream().map(MissingValue::of).collect(Collectors.joining());
     }
 
     /** For a variable that is set nowhere, so that a template's default holds. */
@@ -34,7 +34,7 @@ public final class Hole {
         return MARK + "\u01C1" + of(name).substring(1);
     }
 
-    /** Whether a text has a hole that is undefined or {@link #doubtful}. */
+    /** Whether a text has a placeholder that is undefined or {@link #doubtful}. */
     public static boolean mayBeUndefined(String text) {
         return text.contains(MARK + "\u01C3") || text.contains(MARK + "\u01C1");
     }

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.round;
 
 /** What a disturbance does, as far as a verdict or an advice depends on it. */
-public enum Trait {
+public enum DisturbanceEffect {
     /** It kills a task. */
     KILLS_TASK,
     /** It makes a task hang. */

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * What Nonet does for a cluster that would do it late by itself, or never, such as a join after a partition. Nobody does that in
  * production, so it must come after all checks and figures that it could improve. Reports list it as Nonet's.
  */
-public final class Help {
+public final class Repair {
     /** The id of all such steps in a run file. */
     public static final String STEP_ID = "nonet-help";
 
@@ -23,7 +23,7 @@ public final class Help {
     /** The runs that get no help, each with what was left out so far. */
     private static final Map<Timeline, Set<String>> DISABLED = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private Help() {}
+    private Repair() {}
 
     /** Leaves out all help for the rest of a run. */
     public static void disable(Timeline timeline) {
@@ -44,7 +44,7 @@ public final class Help {
     }
 
     /** Whether Nonet has helped since this moment of the timeline. A figure about that time is not the cluster's own. */
-    public static boolean wasGivenSince(Timeline timeline, long nanos) {
+    public static boolean wasPerformedSince(Timeline timeline, long nanos) {
         return timeline.snapshot().between(nanos, Long.MAX_VALUE).values(Step.class).stream()
                 .anyMatch(step -> step.id().equals(Optional.of(STEP_ID)));
     }
@@ -54,7 +54,7 @@ public final class Help {
      *
      * @param what such as {@code make consul-0 join Consul again}
      */
-    public static void give(Timeline timeline, String what, Runnable help) {
+    public static void perform(Timeline timeline, String what, Runnable repair) {
         if (isDisabled(timeline)) {
             leaveOut(timeline, what);
             return;
@@ -62,7 +62,7 @@ public final class Help {
         timeline.run(
                 Step.started("help by Nonet: " + what).withId(STEP_ID),
                 () -> {
-                    help.run();
+                    repair.run();
                     return true;
                 },
                 e -> String.valueOf(e.getMessage()));

@@ -20,11 +20,11 @@ import java.util.function.Supplier;
  *
  * <p>Silence is believed at once only if the caller knows its reason, such as a fault that has frozen the agent.
  */
-public final class Patience {
+public final class TimeoutRetry {
     /** Consul and Nomad themselves give up a node that is silent for so long. */
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private Patience() {}
+    private TimeoutRetry() {}
 
     /**
      * Asks until the result is a fact, or the time is up. Asks at least twice before that, however long the first limit is.
@@ -92,7 +92,7 @@ public final class Patience {
         try {
             return call.get();
         } catch (RuntimeException e) {
-            if (isTimeout(e) || causes(e).stream().noneMatch(Patience::isHangUp)) {
+            if (isTimeout(e) || causes(e).stream().noneMatch(TimeoutRetry::isHangUp)) {
                 throw e;
             }
             return call.get();

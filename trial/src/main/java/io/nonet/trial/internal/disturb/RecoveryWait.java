@@ -6,11 +6,11 @@ import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation;
+import io.nonet.trial.internal.round.JobObservation.StillLacking;
+import io.nonet.trial.internal.round.JobObservation.Unmoved;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Sighting.StillLacking;
-import io.nonet.trial.internal.round.Sighting.Unmoved;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Waits for the jobs to recover from a disturbance, and notes where they do not. */
-public final class Comeback {
+public final class RecoveryWait {
     /** For templates to be rendered again and programs to reload, after all instances are healthy. */
     private static final Duration TO_SUCCEED_AGAIN = Duration.ofSeconds(30);
 
@@ -33,7 +33,7 @@ public final class Comeback {
     private final long begin;
 
     /** @param begin of the disturbance, on the timeline */
-    Comeback(Setup setup, RoundNotes notes, long begin) {
+    RecoveryWait(Setup setup, RoundNotes notes, long begin) {
         this.setup = setup;
         this.jobs = setup.jobs();
         this.limits = setup.limits();
@@ -77,7 +77,7 @@ public final class Comeback {
                             Waits.that(() ->
                                     events.apply(group).interruptedRuns(task).size() > runs.size()));
                     if (calm.isEmpty()) {
-                        notes.saw(jobs.of(group), new Sighting.Looping(group.name(), task));
+                        notes.saw(jobs.of(group), new JobObservation.Looping(group.name(), task));
                     }
                 }
             }

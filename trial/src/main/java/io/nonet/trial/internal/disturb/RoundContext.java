@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.Random;
 
 /** What a disturbance works with in one round. */
-public final class Stage {
+public final class RoundContext {
     /** When the disturbance began, on the timeline. */
     public final long begin;
 
@@ -24,16 +24,16 @@ public final class Stage {
 
     public final Victims victims;
     public final FaultSteps faults;
-    public final Comeback comeback;
+    public final RecoveryWait recovery;
     public final RoundNotes notes;
 
     private final Deque<Runnable> toUndo;
 
     /**
      * @param toUndo gets what must be undone after the verdict, the last change first
-     * @param help gets what Nonet must do for the cluster once the jobs' recovery is measured
+     * @param repairs gets what Nonet must do for the cluster once the jobs' recovery is measured
      */
-    public Stage(Setup setup, CheckRuns check, Random random, Deque<Runnable> toUndo, Queue<Runnable> help) {
+    public RoundContext(Setup setup, CheckRuns check, Random random, Deque<Runnable> toUndo, Queue<Runnable> repairs) {
         this.setup = setup;
         this.cluster = setup.cluster();
         this.begin = cluster.timeline().nanos();
@@ -43,8 +43,8 @@ public final class Stage {
         this.limits = setup.limits();
         this.victims = new Victims(setup, random);
         this.notes = new RoundNotes(check);
-        this.faults = new FaultSteps(setup, check, notes, help);
-        this.comeback = new Comeback(setup, notes, begin);
+        this.faults = new FaultSteps(setup, check, notes, repairs);
+        this.recovery = new RecoveryWait(setup, notes, begin);
         this.toUndo = toUndo;
     }
 

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.facts;
 
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.Sighting;
 
 /** Something that the disturbance itself has seen of a job. */
-public record SightingFacts(JobFacts job, Sighting sighting) {
+public record ObservationFacts(JobFacts job, JobObservation observation) {
     public RoundRecord round() {
         return job.round.record;
     }

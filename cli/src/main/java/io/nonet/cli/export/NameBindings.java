@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * <p>A name follows the role that its node had when it was first named: the leader, a follower, or the client that ran a job. Until a fault or
  * an operation has hit that node, another fault may give the name a new role.
  */
-final class Meanings {
+final class NameBindings {
     private static final Pattern ROLE_WORD = Pattern.compile("(leader|followers?):\\w+");
 
     /** Nomad prints the first 8 digits of an ID. */
@@ -37,7 +37,7 @@ final class Meanings {
     private final Consumer<String> omissions;
     private final boolean followsRoles;
 
-    private final Map<String, Lookup> meanings = new HashMap<>();
+    private final Map<String, Lookup> bindings = new HashMap<>();
     private final Map<String, Lookup> ids = new HashMap<>();
     private final Set<String> used = new HashSet<>();
     private final Set<String> hit = new HashSet<>();
@@ -49,12 +49,12 @@ final class Meanings {
     /** The leaders that the names follow. */
     private final Map<Agent, String> leaders = new HashMap<>();
 
-    Meanings(Topology topology, List<Call> calls, Consumer<String> warnings, Consumer<String> omissions) {
+    NameBindings(Topology topology, List<Call> calls, Consumer<String> warnings, Consumer<String> omissions) {
         this.topology = topology;
         this.nodes = topology.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
         this.warnings = warnings;
         this.omissions = omissions;
-        this.followsRoles = calls.stream().noneMatch(Meanings::dividesByNames);
+        this.followsRoles = calls.stream().noneMatch(NameBindings::dividesByNames);
         this.followed = calls.stream()
                 .filter(Call::changesCluster)
                 .flatMap(call -> mentioned(call).stream())
@@ -99,7 +99,7 @@ final class Meanings {
 
     /** By the names and IDs of the record. */
     Map<String, Lookup> now() {
-        return Map.copyOf(meanings);
+        return Map.copyOf(bindings);
     }
 
     private void followRoles(int step, Call call, List<String> typed, List<NodesNamed> words, ClusterState state) {
@@ -182,7 +182,7 @@ final class Meanings {
                     || running.stream().map(AllocationChanged::node).toList().containsAll(clients)) {
                 continue;
             }
-            if (hit.contains(client) && meanings.get(client) instanceof Lookup.Allocation) {
+            if (hit.contains(client) && bindings.get(client) instanceof Lookup.Allocation) {
                 return;
             }
             if (hit.contains(client)
@@ -214,7 +214,7 @@ final class Meanings {
 
     private void anchor(String name, Lookup.Variable lookup) {
         lookups.add(lookup);
-        meanings.put(name, lookup);
+        bindings.put(name, lookup);
     }
 
     /** Gives the names of a role that are still free the nodes that are left. */
@@ -232,7 +232,7 @@ final class Meanings {
     }
 
     private Lookup meaning(String name) {
-        return meanings.getOrDefault(name, new Lookup.Same(name));
+        return bindings.getOrDefault(name, new Lookup.Same(name));
     }
 
     private List<String> names(Role role) {
@@ -250,13 +250,13 @@ final class Meanings {
         }
         for (String word : Piece.names(call.data().program())) {
             String digits = word.replace("-...", "");
-            if (!digits.matches("[0-9a-f]{4,8}") || meanings.containsKey(word)) {
+            if (!digits.matches("[0-9a-f]{4,8}") || bindings.containsKey(word)) {
                 continue;
             }
             Optional<Lookup> id = findNodeId(step, word, words).or(() -> findAllocationId(step, digits, state));
             if (id.isPresent()) {
                 warnings.accept("The ID " + word + " of step " + step + " is looked up on the new cluster.");
-                meanings.put(word, word.equals(digits) ? new Lookup.Prefix(id.get(), digits.length()) : id.get());
+                bindings.put(word, word.equals(digits) ? new Lookup.Prefix(id.get(), digits.length()) : id.get());
             } else if (LIKE_AN_ID.matcher(word).matches()) {
                 omissions.accept("Not looked up: " + word + " in step " + step
                         + " seems to be an ID, which the new cluster does not have.");

@@ -10,6 +10,29 @@ import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobObservation;
+import io.nonet.trial.internal.round.JobObservation.BrokenCalls;
+import io.nonet.trial.internal.round.JobObservation.CanaryRequests;
+import io.nonet.trial.internal.round.JobObservation.Changed;
+import io.nonet.trial.internal.round.JobObservation.Conduct;
+import io.nonet.trial.internal.round.JobObservation.Crashed;
+import io.nonet.trial.internal.round.JobObservation.Hung;
+import io.nonet.trial.internal.round.JobObservation.Launches;
+import io.nonet.trial.internal.round.JobObservation.Missed;
+import io.nonet.trial.internal.round.JobObservation.MissedCalls;
+import io.nonet.trial.internal.round.JobObservation.NoArtifact;
+import io.nonet.trial.internal.round.JobObservation.Planned;
+import io.nonet.trial.internal.round.JobObservation.PromotedByHand;
+import io.nonet.trial.internal.round.JobObservation.RenderedSilently;
+import io.nonet.trial.internal.round.JobObservation.Replaced;
+import io.nonet.trial.internal.round.JobObservation.Retries;
+import io.nonet.trial.internal.round.JobObservation.Sealed;
+import io.nonet.trial.internal.round.JobObservation.Shortened;
+import io.nonet.trial.internal.round.JobObservation.StillLacking;
+import io.nonet.trial.internal.round.JobObservation.StillThere;
+import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
+import io.nonet.trial.internal.round.JobObservation.Unmoved;
+import io.nonet.trial.internal.round.JobObservation.WithoutConsul;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
@@ -17,29 +40,6 @@ import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Sighting;
-import io.nonet.trial.internal.round.Sighting.BrokenCalls;
-import io.nonet.trial.internal.round.Sighting.CanaryRequests;
-import io.nonet.trial.internal.round.Sighting.Changed;
-import io.nonet.trial.internal.round.Sighting.Conduct;
-import io.nonet.trial.internal.round.Sighting.Crashed;
-import io.nonet.trial.internal.round.Sighting.Hung;
-import io.nonet.trial.internal.round.Sighting.Launches;
-import io.nonet.trial.internal.round.Sighting.Missed;
-import io.nonet.trial.internal.round.Sighting.MissedCalls;
-import io.nonet.trial.internal.round.Sighting.NoArtifact;
-import io.nonet.trial.internal.round.Sighting.Planned;
-import io.nonet.trial.internal.round.Sighting.PromotedByHand;
-import io.nonet.trial.internal.round.Sighting.RenderedSilently;
-import io.nonet.trial.internal.round.Sighting.Replaced;
-import io.nonet.trial.internal.round.Sighting.Retries;
-import io.nonet.trial.internal.round.Sighting.Sealed;
-import io.nonet.trial.internal.round.Sighting.Shortened;
-import io.nonet.trial.internal.round.Sighting.StillLacking;
-import io.nonet.trial.internal.round.Sighting.StillThere;
-import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
-import io.nonet.trial.internal.round.Sighting.Unmoved;
-import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.time.Duration;
@@ -55,14 +55,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What disturbances record is judged from a round that was saved and read again. */
-class SightingRulesTest {
+class ObservationRulesTest {
     private static final String WEB = "'Services':[{'Name':'web','PortLabel':'http'}]";
     private static final String PORT = "'Networks':[{'ReservedPorts':[{'Label':'http','Value':80}]}]";
     private static final Group GROUP = TestingGroups.group(WEB + ",'Tasks':[{'Name':'t'}]");
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Optional<String> NONE = Optional.empty();
 
-    static Stream<Arguments> sightings() {
+    static Stream<Arguments> observations() {
         return Stream.of(
                 arguments(new Missed("why"), "note not-shown"),
                 arguments(new Unmoved("g", 1, "client", NONE), "note waits-for-client"),
@@ -73,8 +73,8 @@ class SightingRulesTest {
                 arguments(new UnfinishedUpdate("why", true), "note failed-update"),
                 arguments(new Planned("words"), "note plan"),
                 arguments(new PromotedByHand(), "note promoted"),
-                arguments(new Sighting.DrainedItself("client", true), "note drain-on-shutdown"),
-                arguments(new Sighting.Looping("g", "t"), "failure restart-loop"),
+                arguments(new JobObservation.DrainedItself("client", true), "note drain-on-shutdown"),
+                arguments(new JobObservation.Looping("g", "t"), "failure restart-loop"),
                 arguments(new CanaryRequests("g", 1, 0, Optional.empty()), "note canary-unused"),
                 arguments(new CanaryRequests("g", 1, 9, Optional.of(Balancer.FABIO)), "note canary-used"),
                 arguments(replaced(WEB, NONE), ""),
@@ -82,23 +82,23 @@ class SightingRulesTest {
                 arguments(replaced(WEB.replace("web", "old"), NONE), "failure removed-service"),
                 arguments(replaced(WEB.replace("web", "old") + "," + PORT, Optional.of("web")), ""),
                 arguments(
-                        new Sighting.ChangeMade(List.of("a"), List.of(), List.of(), List.of("step")),
+                        new JobObservation.ChangeMade(List.of("a"), List.of(), List.of(), List.of("step")),
                         "note change, note runbook"),
                 arguments(
-                        new Sighting.ChangeMade(List.of("a"), List.of("tls"), List.of(), List.of("step")),
+                        new JobObservation.ChangeMade(List.of("a"), List.of("tls"), List.of(), List.of("step")),
                         "note change, note not-rehearsed, note runbook"),
-                arguments(new Sighting.StepFailed(1, "step", "why"), "failure unsafe-change"),
+                arguments(new JobObservation.StepFailed(1, "step", "why"), "failure unsafe-change"),
                 arguments(
-                        new Sighting.WentBack(Optional.of("data"), List.of("step"), Optional.empty()),
+                        new JobObservation.WentBack(Optional.of("data"), List.of("step"), Optional.empty()),
                         "note way-back, note runbook"),
                 arguments(
-                        new Sighting.WentBack(
-                                NONE, List.of("step"), Optional.of(new Sighting.StepFailed(1, "step", "why"))),
+                        new JobObservation.WentBack(
+                                NONE, List.of("step"), Optional.of(new JobObservation.StepFailed(1, "step", "why"))),
                         "failure no-way-back, note runbook"),
-                arguments(new Sighting.OutageOfWayBack("Longest outage: none."), "note change"),
-                arguments(new Sighting.FailsAnyway(List.of("writes-lost")), "note fails-anyway"),
-                arguments(new Sighting.Restored(), ""),
-                arguments(new Sighting.Evident(), ""),
+                arguments(new JobObservation.OutageOfWayBack("Longest outage: none."), "note change"),
+                arguments(new JobObservation.FailsAnyway(List.of("writes-lost")), "note fails-anyway"),
+                arguments(new JobObservation.Restored(), ""),
+                arguments(new JobObservation.Evident(), ""),
                 arguments(new Shortened("words"), "note short-timers"),
                 arguments(
                         new Retries("Vault", List.of("task"), false),
@@ -127,9 +127,9 @@ class SightingRulesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("sightings")
-    void aSavedSightingIsJudged(Sighting sighting, String expected) {
-        RoundRecord saved = RoundJson.read(RoundJson.write(round(sighting), Redaction.PRIVATE_KEYS));
+    @MethodSource("observations")
+    void aSavedObservationIsJudged(JobObservation observation, String expected) {
+        RoundRecord saved = RoundJson.read(RoundJson.write(round(observation), Redaction.PRIVATE_KEYS));
 
         assertThat(RoundJudge.verdicts(saved).get(0).findings().stream()
                         .map(finding -> finding.kind() + " " + finding.id())
@@ -138,17 +138,17 @@ class SightingRulesTest {
     }
 
     @Test
-    void eachTypeOfSightingIsAmongThem() {
-        assertThat(sightings().<Class<?>>map(row -> row.get()[0].getClass()).distinct())
-                .containsExactlyInAnyOrder(Sighting.class.getPermittedSubclasses());
+    void eachTypeOfObservationIsAmongThem() {
+        assertThat(observations().<Class<?>>map(row -> row.get()[0].getClass()).distinct())
+                .containsExactlyInAnyOrder(JobObservation.class.getPermittedSubclasses());
     }
 
-    private static Sighting replaced(String group, Optional<String> service) {
+    private static JobObservation replaced(String group, Optional<String> service) {
         return new Replaced(List.of(TestingGroups.group(group)), service);
     }
 
     /** Each answer of the caller has taken a second. */
-    private static Sighting calls(
+    private static JobObservation calls(
             int requests, int unanswered, boolean restarted, boolean isBack, Optional<Duration> delay) {
         Conduct caller = new Conduct(
                 GROUP.job(), "g", requests, unanswered, unanswered, SECOND, SECOND, SECOND, false, restarted);
@@ -156,7 +156,7 @@ class SightingRulesTest {
     }
 
     /** An outage in which one request has failed, after two seconds. */
-    private static RoundRecord round(Sighting sighting) {
+    private static RoundRecord round(JobObservation observation) {
         Requests requests = new Requests(
                 ServiceProbe.ofChecks(List.of(GROUP)).get(0),
                 List.of(Requests.withoutInstance(2 * SECOND.toNanos())),
@@ -189,7 +189,7 @@ class SightingRulesTest {
                         Substitutes.NONE,
                         List.of(),
                         List.of(),
-                        List.of(sighting),
+                        List.of(observation),
                         NONE,
                         Duration.ZERO,
                         List.of(),

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** One {@link Disturbance}: what it needs, what may fail during it, and how it is done. Has no state. */
-public interface Disturber {
+public interface DisturbanceAction {
     /** The class of a disturbance. */
-    static Disturber of(Disturbance disturbance) {
+    static DisturbanceAction of(Disturbance disturbance) {
         return switch (disturbance) {
             case RELEASE -> new VersionSwitch(true, Kind.GRACEFUL);
             case ROLLBACK -> new VersionSwitch(false, Kind.GRACEFUL);
@@ -60,14 +60,14 @@ public interface Disturber {
     }
 
     /** That of a round. Only those that are an {@link AgentLoss} can share one. */
-    static Disturber of(List<Disturbance> round) {
+    static DisturbanceAction of(List<Disturbance> round) {
         return round.size() == 1
                 ? of(round.get(0))
                 : new LostAgents(round.stream().map(one -> (AgentLoss) of(one)).toList());
     }
 
     /** What it amounts to with the settings of these agents. */
-    default Disturber on(Setup setup) {
+    default DisturbanceAction on(Setup setup) {
         return this;
     }
 
@@ -80,7 +80,7 @@ public interface Disturber {
      *
      * @throws RuntimeException if the cluster or Nonet fails; what a job does wrong is a finding
      */
-    void run(Stage stage);
+    void run(RoundContext context);
 
     /** Whether it would show something else with fewer servers, or with those of Consul and Nomad on the same machines. */
     default boolean needsAllServers() {
@@ -93,7 +93,7 @@ public interface Disturber {
     }
 
     /** Why the block of one of these groups calls for it; empty if it does not, or every job gets it. */
-    default Optional<Occasion> occasion(Group group, Members all) {
+    default Optional<SelectionReason> selectionReason(Group group, Members all) {
         return Optional.empty();
     }
 

@@ -6,30 +6,30 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.observe.internal.Help;
 import io.nonet.observe.internal.Notes;
+import io.nonet.observe.internal.Repair;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Nonet's {@link Help} during one wait for a ready cluster. Run it every few seconds. Not thread-safe. */
-final class RecoveryHelp implements Runnable {
+/** Nonet's {@link Repair} during one wait for a ready cluster. Run it every few seconds. Not thread-safe. */
+final class RecoveryRepair implements Runnable {
 
     private final Cluster cluster;
-    private final Duration patience;
+    private final Duration gracePeriod;
     private final long start;
     private final Set<String> ineligible = new HashSet<>();
     private long lastHopeful;
     private boolean joins;
 
-    /** @param patience for how long gossip is left to itself, unless it is stuck */
-    RecoveryHelp(Cluster cluster, Duration patience) {
+    /** @param gracePeriod for how long gossip is left to itself, unless it is stuck */
+    RecoveryRepair(Cluster cluster, Duration gracePeriod) {
         this.cluster = cluster;
-        this.patience = patience;
+        this.gracePeriod = gracePeriod;
         this.start = cluster.timeline().nanos();
         this.lastHopeful = start;
-        this.joins = patience.isZero();
+        this.joins = gracePeriod.isZero();
     }
 
     @Override
@@ -49,7 +49,7 @@ final class RecoveryHelp implements Runnable {
         for (Gossip gossip : broken) {
             joins = joins || giveUpOn(gossip);
             if (joins) {
-                Help.give(
+                Repair.perform(
                         cluster.timeline(),
                         "make " + gossip.lostInWords() + " join "
                                 + gossip.system().agent().title() + " again",
@@ -62,7 +62,7 @@ final class RecoveryHelp implements Runnable {
     private boolean giveUpOn(Gossip gossip) {
         boolean isStuck = cluster.timeline().since(lastHopeful).compareTo(AgentTimers.LONGEST_LEAVE) > 0;
         Duration waited = cluster.timeline().since(start);
-        if (!isStuck && waited.compareTo(patience) < 0) {
+        if (!isStuck && waited.compareTo(gracePeriod) < 0) {
             return false;
         }
         Notes.add(
@@ -83,7 +83,7 @@ final class RecoveryHelp implements Runnable {
         AgentSystem nomad = cluster.nomadSystem();
         try {
             List<JsonNode> drained = valuesOf(cluster.reports().clients())
-                    .filter(RecoveryHelp::isDrainedByShutdown)
+                    .filter(RecoveryRepair::isDrainedByShutdown)
                     .toList();
             for (JsonNode client : drained) {
                 String name = client.path("Name").asText();
@@ -91,7 +91,7 @@ final class RecoveryHelp implements Runnable {
                     if (ineligible.add(name)) {
                         new Procedure(cluster).warn(name + " stays ineligible after its drain_on_shutdown.");
                     }
-                    Help.give(cluster.timeline(), "make " + name + " eligible again", () -> cluster.nomad()
+                    Repair.perform(cluster.timeline(), "make " + name + " eligible again", () -> cluster.nomad()
                             .nodes()
                             .setEligible(client.path("ID").asText(), true));
                 }

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides what becomes of each setting that has a {@link Hole}, or that may or may not be there. It does not matter in what Nonet replaces.
+ * Decides what becomes of each setting that has a {@link MissingValue}, or that may or may not be there. It does not matter in what Nonet replaces.
  * What only sizes or names the cluster gets its default, and for all else the user is asked.
  */
-record Holes(Agent agent, AgentText text, Remarks remarks) {
+record MissingValueResolver(Agent agent, AgentText text, Remarks remarks) {
     /** @param settings with the lines of the text */
     AgentFile resolve(List<AgentSetting> settings) {
         List<AgentSetting> kept = new ArrayList<>();
@@ -29,9 +29,9 @@ record Holes(Agent agent, AgentText text, Remarks remarks) {
                     read.file(),
                     text.line(read.line()).number());
             Set<String> unsure = conditions(read);
-            unsure.addAll(Hole.namesIn(String.join(".", setting.path())));
+            unsure.addAll(MissingValue.namesIn(String.join(".", setting.path())));
             Set<String> missing = new TreeSet<>(unsure);
-            missing.addAll(Hole.namesIn(setting.text()));
+            missing.addAll(MissingValue.namesIn(setting.text()));
             boolean isLeaf = innermost.contains(read);
             if (isLeaf
                     && setting.form() == Form.BLOCK
@@ -74,7 +74,7 @@ record Holes(Agent agent, AgentText text, Remarks remarks) {
                     && setting.isWithin("client.drain_on_shutdown")) {
                 ask(setting, missing);
             }
-            return !namesAResource && !Hole.isIn(setting.key());
+            return !namesAResource && !MissingValue.isIn(setting.key());
         }
         List<Row> rows = rowsOf(setting);
         if (!namesAResource && rows.stream().allMatch(row -> row.treatment() == Treatment.REPLACED)) {
@@ -90,7 +90,7 @@ record Holes(Agent agent, AgentText text, Remarks remarks) {
         return false;
     }
 
-    /** The row of a key; or all those below it, if a hole stands for keys. */
+    /** The row of a key; or all those below it, if a placeholder stands for keys. */
     private List<Row> rowsOf(AgentSetting setting) {
         Optional<Row> own = SettingTable.find(agent, setting);
         String known = keyOf(setting).replaceFirst("[^.]*\\*.*", "").replaceFirst("\\.$", "");
@@ -103,7 +103,7 @@ record Holes(Agent agent, AgentText text, Remarks remarks) {
     }
 
     private static String keyOf(AgentSetting setting) {
-        return Hole.shown(setting.key());
+        return MissingValue.shown(setting.key());
     }
 
     private void ask(AgentSetting setting, Set<String> missing) {

@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Steps and checks that scenarios share about the servers of Consul or Nomad, which elect a leader by Raft. */
-public record RaftStory(Cluster cluster, Story story, AgentSystem system) implements ClusterStory {
+public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implements ClusterStory {
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
     /** For writes that should all succeed, even on a busy machine. */
     static final Duration LONG_CALL_TIMEOUT = Duration.ofSeconds(10);
@@ -58,12 +58,12 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     /** For each server that is cut off. An attempt ends with a refusal or a timeout. */
     private static final int ENOUGH_ATTEMPTS = 5;
 
-    public static RaftStory consul(Cluster cluster, Story story) {
-        return new RaftStory(cluster, story, cluster.consulSystem());
+    public static RaftSteps consul(Cluster cluster, Story story) {
+        return new RaftSteps(cluster, story, cluster.consulSystem());
     }
 
-    public static RaftStory nomad(Cluster cluster, Story story) {
-        return new RaftStory(cluster, story, cluster.nomadSystem());
+    public static RaftSteps nomad(Cluster cluster, Story story) {
+        return new RaftSteps(cluster, story, cluster.nomadSystem());
     }
 
     /** Finds the leader that all servers agree on, as a step. */

@@ -12,9 +12,9 @@ import java.util.Optional;
  * of these types and of their parts, so those cannot change.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
-public sealed interface Sighting {
+public sealed interface JobObservation {
     /** The disturbance has not reached the job, or a part of it. */
-    record Missed(String why) implements Sighting {}
+    record Missed(String why) implements JobObservation {}
 
     /**
      * A group has done without instances while clients were away.
@@ -22,10 +22,10 @@ public sealed interface Sighting {
      * @param placed how many it had elsewhere
      * @param noRoom why Nomad could not place more; empty if the group asks not to be replaced
      */
-    record Unmoved(String group, long placed, String away, Optional<String> noRoom) implements Sighting {}
+    record Unmoved(String group, long placed, String away, Optional<String> noRoom) implements JobObservation {}
 
     /** The job still lacked instances when the wait for their replacements ended. */
-    record StillLacking(String away, Duration waited, String lack) implements Sighting {}
+    record StillLacking(String away, Duration waited, String lack) implements JobObservation {}
 
     /**
      * A group was still on a client when the wait for its drain ended.
@@ -34,30 +34,31 @@ public sealed interface Sighting {
      * @param lack what the job lacked then; empty if nothing
      */
     record StillThere(String group, String client, Duration waited, Optional<String> noRoom, Optional<String> lack)
-            implements Sighting {}
+            implements JobObservation {}
 
     /**
      * Nomad has not rolled a version out.
      *
      * @param wasGivenUpWhileSealed whether it has ended the deployment, whose first instances had met a sealed Vault
      */
-    record UnfinishedUpdate(String why, boolean wasGivenUpWhileSealed) implements Sighting {}
+    record UnfinishedUpdate(String why, boolean wasGivenUpWhileSealed) implements JobObservation {}
 
     /** What a new version changes, and what Nomad has planned for that. */
-    record Planned(String words) implements Sighting {}
+    record Planned(String words) implements JobObservation {}
 
     /** Nonet has promoted canaries that waited for an operator. */
-    record PromotedByHand() implements Sighting {}
+    record PromotedByHand() implements JobObservation {}
 
     /** How many requests the canaries of a group got before any promotion. */
-    record CanaryRequests(String group, int canaries, long requests, Optional<Balancer> through) implements Sighting {}
+    record CanaryRequests(String group, int canaries, long requests, Optional<Balancer> through)
+            implements JobObservation {}
 
     /**
      * The version that a release or a rollback has replaced.
      *
      * @param service the only one that the user asks about; empty for all
      */
-    record Replaced(List<Group> groups, Optional<String> service) implements Sighting {
+    record Replaced(List<Group> groups, Optional<String> service) implements JobObservation {
         /** The groups that the user asks about. */
         public List<Group> chosen() {
             return groups.stream()
@@ -67,39 +68,40 @@ public sealed interface Sighting {
     }
 
     /** A task has restarted once more after its job had looked healthy. */
-    record Looping(String group, String task) implements Sighting {}
+    record Looping(String group, String task) implements JobObservation {}
 
     /** A client has drained itself when its agent was stopped. */
-    record DrainedItself(String client, boolean staysIneligible) implements Sighting {}
+    record DrainedItself(String client, boolean staysIneligible) implements JobObservation {}
 
     /** A rehearsal has rolled a change out, or has begun to. Each list has words. */
     record ChangeMade(List<String> rehearsed, List<String> notRehearsed, List<String> warnings, List<String> steps)
-            implements Sighting {}
+            implements JobObservation {}
 
     /** One of its steps has failed. They count from 1. */
-    record StepFailed(int number, String step, String problem) implements Sighting {
+    record StepFailed(int number, String step, String problem) implements JobObservation {
         public String words() {
             return problem + "\nIt showed at step " + number + ": " + step + ".";
         }
     }
 
     /** It has taken the change back, or has begun to. */
-    record WentBack(Optional<String> loses, List<String> steps, Optional<StepFailed> failure) implements Sighting {}
+    record WentBack(Optional<String> loses, List<String> steps, Optional<StepFailed> failure)
+            implements JobObservation {}
 
     /** The agents' own words show that the change is behind its failed step. */
-    record Evident() implements Sighting {}
+    record Evident() implements JobObservation {}
 
     /** The longest outage on the way back, compared with the same steps without the change. */
-    record OutageOfWayBack(String words) implements Sighting {}
+    record OutageOfWayBack(String words) implements JobObservation {}
 
     /** The ids of the findings that the job has without the change. */
-    record FailsAnyway(List<String> findings) implements Sighting {}
+    record FailsAnyway(List<String> findings) implements JobObservation {}
 
     /** The way back has emptied the clients, which no job is to blame for. */
-    record Restored() implements Sighting {}
+    record Restored() implements JobObservation {}
 
     /** Nonet has shortened timers of the clients. */
-    record Shortened(String words) implements Sighting {}
+    record Shortened(String words) implements JobObservation {}
 
     /**
      * The job's templates at the end of a long outage.
@@ -108,23 +110,23 @@ public sealed interface Sighting {
      * @param killed the tasks of those that have used up their retries
      * @param hasRetriesLeft whether another may still do so
      */
-    record Retries(String system, List<String> killed, boolean hasRetriesLeft) implements Sighting {}
+    record Retries(String system, List<String> killed, boolean hasRetriesLeft) implements JobObservation {}
 
     /** When Consul was down, on the timeline. */
-    record WithoutConsul(long from, long to) implements Sighting {}
+    record WithoutConsul(long from, long to) implements JobObservation {}
 
     /** Nonet has changed a key, a variable or a secret that the job reads. */
-    record Changed(String what) implements Sighting {}
+    record Changed(String what) implements JobObservation {}
 
     /** A template has rendered a changed value, and tells its task nothing. */
-    record RenderedSilently(Origin template, String destination, String task) implements Sighting {}
+    record RenderedSilently(Origin template, String destination, String task) implements JobObservation {}
 
     /**
      * The job's new instances while Vault was sealed.
      *
      * @param wereKilled whether Nomad has killed them for their failed logins
      */
-    record Sealed(boolean neededToken, boolean wereKilled) implements Sighting {}
+    record Sealed(boolean neededToken, boolean wereKilled) implements JobObservation {}
 
     /**
      * The tasks of an instance were frozen.
@@ -140,7 +142,7 @@ public sealed interface Sighting {
             boolean wasNoticed,
             boolean wasRestarted,
             Optional<Duration> computed)
-            implements Sighting {}
+            implements JobObservation {}
 
     /**
      * A task was killed at each start.
@@ -148,16 +150,16 @@ public sealed interface Sighting {
      * @param isUsedUp whether that has used up its attempts; else it would have taken too long
      * @param isGone whether Nomad has neither restarted nor replaced it then
      */
-    record Crashed(String group, String task, int times, boolean isUsedUp, boolean isGone) implements Sighting {}
+    record Crashed(String group, String task, int times, boolean isUsedUp, boolean isGone) implements JobObservation {}
 
     /** A new instance could not download an artifact between these moments of the timeline. */
-    record NoArtifact(String group, String task, long from, long to) implements Sighting {}
+    record NoArtifact(String group, String task, long from, long to) implements JobObservation {}
 
     /** How many launches of a periodic job its schedule had in a round, and how many Nomad has made. */
-    record Launches(int due, int made, boolean prohibitsOverlap) implements Sighting {}
+    record Launches(int due, int made, boolean prohibitsOverlap) implements JobObservation {}
 
     /** The calls of a group to a service were not broken, or the fault has met none. */
-    record MissedCalls(String group, String service, String why) implements Sighting {}
+    record MissedCalls(String group, String service, String why) implements JobObservation {}
 
     /**
      * The calls of a group to a service were broken.
@@ -175,7 +177,7 @@ public sealed interface Sighting {
             List<Conduct> callers,
             Optional<String> checkError,
             boolean isBack)
-            implements Sighting {}
+            implements JobObservation {}
 
     /**
      * What a group did while calls were broken.

@@ -12,7 +12,7 @@ import org.awaitility.core.ThrowingRunnable;
  *
  * <p>Maven does not run them, since the names of their classes end in neither {@code Scenario} nor {@code IT}.
  */
-interface BugStory extends ClusterStory {
+interface BugSteps extends ClusterStory {
     /** The check that tells a bug from its fix. */
     default void verify(String name, Runnable expectation) {
         check(name, () -> {
