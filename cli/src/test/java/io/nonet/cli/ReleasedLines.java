@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * <p>A line is {@code OWNER: FEATURE}, such as a command and its option, and may end with the limit {@code [required]}. Add
  * lines only at a release: copy {@code cli/target/released/}, which these tests write, over that folder.
  */
-final class ReleasedLines {
+public final class ReleasedLines {
     static final Path FOLDER = Path.of("src/test/resources/released");
 
     private ReleasedLines() {}
@@ -32,7 +32,7 @@ final class ReleasedLines {
     }
 
     /** Fails if a program that uses the features in a file could break with the present ones. */
-    static void requireKept(String file, Collection<String> now) throws IOException {
+    public static void requireKept(String file, Collection<String> now) throws IOException {
         Path written = Path.of("target/released").resolve(file);
         Files.createDirectories(written.getParent());
         Files.write(written, new TreeSet<>(now));

@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
 import static io.nonet.cli.ReleasedJson.requireKept;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ActiveFault;
@@ -100,6 +101,27 @@ class ReleasedRehearsalAndCallsTest {
                         "pause(")
                 .doesNotContain("@Disabled", "abort(");
         TestingJavac.compile(Files.writeString(file, test));
+    }
+
+    @Test
+    void theCallsDoNotDependOnThePackagesOfTheirTypes() throws IOException {
+        Path record = folder.resolve("record");
+        int changed = 0;
+        try (Stream<Path> files = Files.walk(RECORD)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = record.resolve(RECORD.relativize(file));
+                Files.createDirectories(copy.getParent());
+                String text = Files.readString(file, ISO_8859_1);
+                String moved = text.replaceAll("io\\.nonet(\\.[a-z]+)+\\.", "io.nonet.former.");
+                Files.writeString(copy, moved, ISO_8859_1);
+                changed += moved.equals(text) ? 0 : 1;
+            }
+        }
+        Path test = folder.resolve("IncidentTest.java");
+
+        assertThat(changed).isPositive();
+        assertThat(Export.test(record.resolve("run.json"), test).text())
+                .isEqualTo(Export.test(RECORD.resolve("run.json"), test).text());
     }
 
     @Test

@@ -102,12 +102,14 @@ record ReaperFolder(Path parent, RunId run, Clock clock) {
         write(processFile(), Long.toString(id).getBytes(UTF_8));
     }
 
-    /** The reaper, if it runs. After a reboot another process may have its ID, but not its command line. */
+    /**
+     * The reaper, if it runs. After a reboot another process may have its ID, but not its command line. The package of the main class does
+     * not count, since another release may have started it.
+     */
     Optional<ProcessHandle> process() {
         try {
             return ProcessHandle.of(Long.parseLong(Files.readString(processFile())))
-                    .filter(found ->
-                            found.info().commandLine().orElse("").endsWith(Reaper.class.getName() + " " + run));
+                    .filter(found -> found.info().commandLine().orElse("").endsWith(".Reaper " + run));
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();
         }

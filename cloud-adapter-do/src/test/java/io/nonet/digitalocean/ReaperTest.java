@@ -79,6 +79,29 @@ class ReaperTest {
     }
 
     @Test
+    void findsAReaperWhoseClassLiesInAnyPackage() throws IOException {
+        ReaperFolder reaper = reapers.folder(launch(Optional.empty()).run());
+
+        for (String mainClass :
+                List.of("io.nonet.digitalocean.Reaper", "io.nonet.moved.Reaper", Reaper.class.getName())) {
+            Process process = new ProcessBuilder(
+                            "/bin/sh",
+                            "-c",
+                            "read line",
+                            mainClass,
+                            reaper.run().toString())
+                    .start();
+            try {
+                reaper.writeProcess(process.pid());
+
+                assertThat(reaper.process()).as(mainClass).isPresent();
+            } finally {
+                process.destroy();
+            }
+        }
+    }
+
+    @Test
     void goesByTheWallClockAfterTheComputerHasSlept() {
         RunEnd end = recorded(launch(Optional.empty()));
         List<Duration> waited = new ArrayList<>();

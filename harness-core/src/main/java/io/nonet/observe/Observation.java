@@ -1136,7 +1136,7 @@ public sealed interface Observation {
         /**
          * A value in a call.
          *
-         * @param type the name of its Java class
+         * @param type the full name of a class of the JDK, or the name without a package of one of Nonet, such as {@code Effect$Latency}
          * @param text its value; empty for a record
          * @param parts the components of a record
          */

@@ -121,17 +121,17 @@ public final class Calls {
     static Argument argument(Object value) {
         if (value instanceof Record parts) {
             return new Argument(
-                    parts.getClass().getName(),
+                    ArgumentTypes.name(parts.getClass()),
                     "",
                     Stream.of(parts.getClass().getRecordComponents())
                             .map(part -> argument(read(parts, part)))
                             .toList());
         }
         if (value instanceof Enum<?> constant) {
-            return new Argument(constant.getDeclaringClass().getName(), constant.name(), List.of());
+            return new Argument(ArgumentTypes.name(constant.getDeclaringClass()), constant.name(), List.of());
         }
         return new Argument(
-                (value instanceof Path ? Path.class : value.getClass()).getName(), value.toString(), List.of());
+                ArgumentTypes.name(value instanceof Path ? Path.class : value.getClass()), value.toString(), List.of());
     }
 
     private static Object read(Record parts, RecordComponent part) {

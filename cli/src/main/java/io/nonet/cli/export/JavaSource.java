@@ -37,7 +37,7 @@ final class JavaSource {
 
     /** @param name as a class has it, with {@code $} before a nested one */
     String type(String name) {
-        imports.add(identifier(name).split("\\$", -1)[0]);
+        imports.add(name.split("\\$", -1)[0]);
         return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
     }
 
@@ -59,7 +59,7 @@ final class JavaSource {
                 + (time.toMillisPart() == 0 ? ".ofSeconds(" + time.toSeconds() : ".ofMillis(" + time.toMillis()) + ")";
     }
 
-    /** An argument that is neither a text nor a path. A record is written with its constructor, so a new one needs nothing here. */
+    /** An argument that is neither a text nor a path. A record is written with its constructor. */
     String value(Argument value) {
         if (value.type().equals(Duration.class.getName())) {
             return duration(Duration.parse(value.text()));
@@ -67,10 +67,10 @@ final class JavaSource {
         if (value.type().startsWith("java.lang.")) {
             return identifier(value.text());
         }
+        String type = type(ArgumentTypes.type(value.type()));
         return value.text().isEmpty()
-                ? "new " + type(value.type()) + "("
-                        + value.parts().stream().map(this::value).collect(Collectors.joining(", ")) + ")"
-                : type(value.type()) + "." + identifier(value.text());
+                ? "new " + type + "(" + value.parts().stream().map(this::value).collect(Collectors.joining(", ")) + ")"
+                : type + "." + identifier(value.text());
     }
 
     /** Nothing in a damaged record may become code. */
