@@ -224,6 +224,14 @@ public record ClusterDirectory(Path path) {
         }
     }
 
+    private static void deleteIfPresent(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unremovable(file, e);
+        }
+    }
+
     /** Has the {@linkplain Owner#mark mark} of the process that launched the cluster, unless the cluster is to outlast it. */
     private Path temporary() {
         return path.resolve("temporary");
@@ -234,11 +242,7 @@ public record ClusterDirectory(Path path) {
     }
 
     void keep() {
-        try {
-            Files.deleteIfExists(temporary());
-        } catch (IOException e) {
-            throw EnvironmentUnusableException.unremovable(temporary(), e);
-        }
+        deleteIfPresent(temporary());
     }
 
     /** Whether a process that has ended should have removed it. */
@@ -308,11 +312,7 @@ public record ClusterDirectory(Path path) {
 
     void writeUnfinished(List<UnfinishedOperation> operations) {
         if (operations.isEmpty()) {
-            try {
-                Files.deleteIfExists(unfinished());
-            } catch (IOException e) {
-                throw EnvironmentUnusableException.unremovable(unfinished(), e);
-            }
+            deleteIfPresent(unfinished());
             return;
         }
         JsonNode list = JSON.valueToTree(operations.stream()
@@ -346,11 +346,7 @@ public record ClusterDirectory(Path path) {
     }
 
     void forgetDrained() {
-        try {
-            Files.deleteIfExists(drained());
-        } catch (IOException e) {
-            throw EnvironmentUnusableException.unremovable(drained(), e);
-        }
+        deleteIfPresent(drained());
     }
 
     /** The file with the number of the last fault. */

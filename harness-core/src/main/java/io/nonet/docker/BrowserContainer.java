@@ -144,7 +144,7 @@ public final class BrowserContainer implements AutoCloseable {
 
     private GatewayTunnel tunnel(int port) throws IOException {
         String exec = docker.execCreateCmd(container.networkName())
-                .withCmd("perl", "-e", GatewayTunnel.script(), LOOPBACK, Integer.toString(port))
+                .withCmd("perl", "-e", GatewayTunnel.SCRIPT, LOOPBACK, Integer.toString(port))
                 .withAttachStdin(true)
                 .withAttachStdout(true)
                 .exec()

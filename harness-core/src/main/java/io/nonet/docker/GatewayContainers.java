@@ -27,9 +27,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.Egress;
 import io.nonet.topology.internal.Links;
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.time.Duration;
@@ -116,7 +114,7 @@ record GatewayContainers(DockerClient docker, Topology topology) {
         try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.name(topology.versions()))) {
             return create.withName(containerName(name))
                     .withLabels(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address))
-                    .withEntrypoint("sh", "-c", START, GatewayTunnel.script(), Integer.toString(port))
+                    .withEntrypoint("sh", "-c", START, GatewayTunnel.SCRIPT, Integer.toString(port))
                     .withCmd()
                     .withIpv4Address(address)
                     // Its input ends with this process, and then the engine removes it.
@@ -148,7 +146,7 @@ record GatewayContainers(DockerClient docker, Topology topology) {
         Pipe pipe = Pipe.open();
         GatewayTunnel tunnel = new GatewayTunnel(name, Channels.newOutputStream(pipe.sink()), target);
         docker.attachContainerCmd(id)
-                .withStdIn(input(pipe, tunnel))
+                .withStdIn(tunnel.input(pipe))
                 .withStdOut(true)
                 .withStdErr(true)
                 .withFollowStream(true)
@@ -172,20 +170,6 @@ record GatewayContainers(DockerClient docker, Topology topology) {
                     }
                 });
         return tunnel;
-    }
-
-    /**
-     * Docker-java copies the input in a thread of its own, which dies of an exception if the container ends first. That must reach
-     * neither the console nor a wait that catches uncaught exceptions.
-     */
-    private static InputStream input(Pipe pipe, GatewayTunnel tunnel) {
-        return new FilterInputStream(Channels.newInputStream(pipe.source())) {
-            @Override
-            public int read(byte[] bytes, int offset, int length) throws IOException {
-                Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> tunnel.close());
-                return super.read(bytes, offset, length);
-            }
-        };
     }
 
     /** Lets the nodes connect to the gateways that exist, and to no former ones. */

@@ -1,14 +1,11 @@
 package io.nonet.docker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.cluster.internal.Gateways;
+import io.nonet.topology.internal.Resources;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -42,6 +39,8 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 final class GatewayTunnel implements AutoCloseable {
+    static final String SCRIPT = Resources.text(GatewayTunnel.class, "gateway.pl");
+
     private static final Logger LOG = LoggerFactory.getLogger(GatewayTunnel.class);
 
     private static final int HEADER = 9;
@@ -63,14 +62,6 @@ final class GatewayTunnel implements AutoCloseable {
         this.name = name;
         this.frames = frames;
         this.target = target;
-    }
-
-    static String script() {
-        try (InputStream script = GatewayTunnel.class.getResourceAsStream("gateway.pl")) {
-            return new String(requireNonNull(script, "gateway.pl").readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the script gateway.pl", e);
-        }
     }
 
     /**

@@ -9,6 +9,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.IgnoredFolder;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.VaultServer;
@@ -68,9 +69,9 @@ final class Backup {
         }
         LOG.warn("""
                 The reset deletes the data of cluster {}. They were saved, and this brings them back:
-                  nonet snapshot restore '{}' --name {}
+                  nonet snapshot restore {} --name {}
                 It does not bring back the tasks' own files and memory, or services and checks that you registered at an agent.\
-                """, cluster.name(), folder.toString().replace("'", "'\\''"), cluster.name());
+                """, cluster.name(), ShellWord.quoted(folder.toString()), cluster.name());
     }
 
     /** Waits for leaders: the reset may just have started the servers. */

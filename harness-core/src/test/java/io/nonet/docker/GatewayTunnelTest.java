@@ -37,7 +37,7 @@ class GatewayTunnelTest {
     void start() throws IOException {
         target = new ServerSocket(0, 50, LOOPBACK);
         target.setSoTimeout(LIMIT_MILLIS);
-        script = new ProcessBuilder("perl", "-e", GatewayTunnel.script(), "127.0.0.1", "0").start();
+        script = new ProcessBuilder("perl", "-e", GatewayTunnel.SCRIPT, "127.0.0.1", "0").start();
         tunnel = new GatewayTunnel("db", script.getOutputStream(), () -> {
             if (target.isClosed()) {
                 throw new IOException("the target is closed");

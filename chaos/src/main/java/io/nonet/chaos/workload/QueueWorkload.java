@@ -1,8 +1,5 @@
 package io.nonet.chaos.workload;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.chaos.workload.Recorder.CallResult;
 import io.nonet.client.ClientException;
@@ -13,9 +10,7 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.internal.TaskTokens;
 import io.nonet.topology.NodeSpec;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +39,8 @@ record QueueWorkload(WorkloadContext context, String job, String key, String mar
         String prefix = context.prefix();
         QueueWorkload queue =
                 new QueueWorkload(context, prefix.replace("/", "-") + "units", prefix + "units", prefix + "marks/");
-        JobSpec spec = context.cluster().nomad().jobs().parse(hcl(), false).with(json -> json.put("ID", queue.job)
+        String hcl = Resources.text(QueueWorkload.class, JOB);
+        JobSpec spec = context.cluster().nomad().jobs().parse(hcl, false).with(json -> json.put("ID", queue.job)
                 .put("Name", queue.job));
 
         context.cluster()
@@ -110,13 +106,5 @@ record QueueWorkload(WorkloadContext context, String job, String key, String mar
 
     private List<JobStub> units() {
         return context.cluster().nomad().jobs().list(job + "/");
-    }
-
-    private static String hcl() {
-        try (InputStream file = QueueWorkload.class.getResourceAsStream(JOB)) {
-            return new String(requireNonNull(file, JOB).readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the job file " + JOB, e);
-        }
     }
 }

@@ -2,21 +2,18 @@ package io.nonet.cli.command;
 
 import io.nonet.jobs.internal.settings.Durations;
 import io.nonet.operator.internal.Words;
+import io.nonet.reports.model.TypedCommand;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Formats and parses what people read and type: numbers, durations, versions, words for options, and command lines. */
 public final class HumanText {
-    /** A word that needs no quotes in a shell. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@%+,-]+");
-
     private HumanText() {}
 
     /** Such as {@code 1 machine} and {@code 9 machines}. */
@@ -72,14 +69,7 @@ public final class HumanText {
 
     /** Joins words to a command line for a POSIX shell, with quotes where needed. */
     public static String commandLine(List<String> words) {
-        return words.stream()
-                .map(word -> PLAIN.matcher(word).matches() ? word : quote(word))
-                .collect(Collectors.joining(" "));
-    }
-
-    /** Quotes any text as one word for a POSIX shell. */
-    public static String quote(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
+        return TypedCommand.line(words);
     }
 
     /** Quotes any text as one word for the fish shell. */

@@ -1,13 +1,9 @@
 package io.nonet.cli.export;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,14 +35,6 @@ public record Export(String text, List<String> notes) {
      */
     public static Export test(Path runFile, Path file) {
         return JunitReplay.write(ReplayReader.read(KeptRun.of(runFile)), file);
-    }
-
-    static String template(String name) {
-        try (InputStream text = requireNonNull(Export.class.getResourceAsStream(name), name)) {
-            return new String(text.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading " + name, e);
-        }
     }
 
     /** In one pass, so that a slot's name in the user's text stays text. */

@@ -1,12 +1,12 @@
 package io.nonet.cli.export;
 
-import io.nonet.cli.command.HumanText;
 import io.nonet.cli.export.Pacing.Moment;
 import io.nonet.cli.export.Pacing.Pause;
 import io.nonet.cli.export.Replay.Step;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.internal.Resources;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class ReplayScript {
         replay.warnings().forEach(warning -> steps.append("say " + quoted(warning) + "\n"));
         replay.omissions().forEach(omission -> steps.append("omitted " + quoted(omission) + "\n"));
         return Export.fill(
-                Export.template("script.txt"),
+                Resources.text(ReplayScript.class, "script.txt"),
                 Map.of(
                         "RUN", replay.run(),
                         "NOTES", notes.stream().map("# - "::concat).collect(Collectors.joining("\n")),
@@ -175,7 +175,7 @@ final class ReplayScript {
     }
 
     private static String inQuotes(String text) {
-        return CONTROL.matcher(HumanText.quote(text))
+        return CONTROL.matcher(ShellWord.quoted(text))
                 .replaceAll(found -> Matcher.quoteReplacement(
                         "'\"$(printf '\\%03o')\"'".formatted((int) found.group().charAt(0))));
     }

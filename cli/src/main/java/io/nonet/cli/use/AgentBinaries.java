@@ -1,10 +1,10 @@
 package io.nonet.cli.use;
 
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.UnfinishedFile;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
@@ -119,7 +119,7 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
     }
 
     private static String calling(Path program) {
-        return "#!/bin/sh\nexec " + HumanText.quote(program.toString()) + " \"$@\"\n";
+        return "#!/bin/sh\nexec " + ShellWord.quoted(program.toString()) + " \"$@\"\n";
     }
 
     /**

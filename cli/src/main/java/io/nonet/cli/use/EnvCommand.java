@@ -6,6 +6,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.operator.internal.NodeWords;
 import java.io.File;
 import java.nio.file.Path;
@@ -158,7 +159,7 @@ public final class EnvCommand extends ClusterCommand {
         /** Quotes a text as one word for this shell. */
         private String quote(String text) {
             return switch (this) {
-                case sh -> HumanText.quote(text);
+                case sh -> ShellWord.quoted(text);
                 case fish -> HumanText.quoteForFish(text);
                 case powershell -> "'" + text.replaceAll("(['\u2018\u2019\u201a\u201b])", "$1$1") + "'";
                 case json -> text;

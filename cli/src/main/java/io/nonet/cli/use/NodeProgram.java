@@ -1,6 +1,6 @@
 package io.nonet.cli.use;
 
-import io.nonet.cli.command.HumanText;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Port;
 
@@ -41,8 +41,8 @@ final class NodeProgram {
     static String script(Agent agent, String image, String program) {
         boolean consul = agent == Agent.CONSUL;
         return SCRIPT.formatted(
-                HumanText.quote(image),
-                HumanText.quote(program),
+                ShellWord.quoted(image),
+                ShellWord.quoted(program),
                 consul ? "CONSUL_HTTP_ADDR" : "NOMAD_ADDR",
                 (consul ? Port.CONSUL_HTTPS : Port.NOMAD_HTTPS).number(),
                 consul ? "CONSUL_CACERT" : "NOMAD_CACERT");

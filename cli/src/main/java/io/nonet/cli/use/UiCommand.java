@@ -2,10 +2,10 @@ package io.nonet.cli.use;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.BrowserCertificate;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.topology.Agent;
 import java.net.URI;
 import java.nio.file.Path;
@@ -64,8 +64,8 @@ public final class UiCommand extends ClusterCommand {
 
     /** How to import the certificates into a browser. */
     static List<String> instructions(String cluster, Path file, Path authority, String password) {
-        String certificate = HumanText.quote(file.toString());
-        String trusted = HumanText.quote(authority.toString());
+        String certificate = ShellWord.quoted(file.toString());
+        String trusted = ShellWord.quoted(authority.toString());
         return List.of(
                 "Certificate  " + file,
                 "Password     " + password,
@@ -78,7 +78,7 @@ public final class UiCommand extends ClusterCommand {
                 "             On Linux you can use these commands instead (Debian: libnss3-tools):",
                 "               mkdir -p ~/.pki/nssdb",
                 "               pk12util -d sql:$HOME/.pki/nssdb -i " + certificate,
-                "               certutil -d sql:$HOME/.pki/nssdb -A -t C,, -n " + HumanText.quote(cluster + " CA")
+                "               certutil -d sql:$HOME/.pki/nssdb -A -t C,, -n " + ShellWord.quoted(cluster + " CA")
                         + " -i " + trusted,
                 "Both are valid for this cluster only, until it expires.");
     }

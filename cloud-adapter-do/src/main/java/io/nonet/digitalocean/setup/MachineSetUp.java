@@ -1,7 +1,5 @@
 package io.nonet.digitalocean.setup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -12,10 +10,9 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Resources;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +67,7 @@ public record MachineSetUp(Programs programs) {
         List<String> packages = new ArrayList<>(PACKAGES);
         packages.addAll(role == Role.NOMAD_CLIENT ? ENGINE_PACKAGES : List.of());
         step(machine, "install Debian's packages", PACKAGES_LIMIT, text("packages.sh"), packages);
-        InputStream rootfs = new ByteArrayInputStream(resource("rootfs.tar"));
+        InputStream rootfs = new ByteArrayInputStream(Resources.bytes(MachineSetUp.class, "rootfs.tar"));
         step(machine, "install the machine's files", SHORT_LIMIT, text("layout.sh"), List.of(), rootfs);
         unused = files.get();
         programs.install(machine, topology);
@@ -153,20 +150,9 @@ public record MachineSetUp(Programs programs) {
         step(machine, what, limit, script, arguments, InputStream.nullInputStream());
     }
 
-    /** The content of a file for machines, from this artifact. */
-    static byte[] resource(String file) {
-        try (InputStream in = MachineSetUp.class.getResourceAsStream(file)) {
-            if (in == null) {
-                throw new IllegalStateException("This artifact was built without " + file);
-            }
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading " + file + " of this artifact", e);
-        }
-    }
-
+    /** The text of a file for machines, from this artifact. */
     static String text(String file) {
-        return new String(resource(file), UTF_8);
+        return Resources.text(MachineSetUp.class, file);
     }
 
     /** Installs the agents and Toxiproxy on machines. */

@@ -1,15 +1,14 @@
 package io.nonet.digitalocean.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
+import io.nonet.topology.internal.Resources;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +24,8 @@ import org.apache.sshd.client.session.ClientSession;
  * @param confirmed how many frames the machine had received before it; negative if {@code streams.pl} is gone, as after a reboot
  */
 record FrameSession(ClientSession ssh, DataInputStream in, DataOutputStream out, int confirmed) {
+    private static final String SCRIPT = Resources.text(FrameSession.class, "streams.pl");
+
     /**
      * Connects, and runs {@code streams.pl} with these arguments.
      *
@@ -32,7 +33,7 @@ record FrameSession(ClientSession ssh, DataInputStream in, DataOutputStream out,
      */
     static FrameSession open(SshAccess access, SshAddress address, Duration limit, String... arguments)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of("perl", "-e", script()));
+        List<String> command = new ArrayList<>(List.of("perl", "-e", SCRIPT));
         command.addAll(List.of(arguments));
         ClientSession ssh = access.connect(address, limit);
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
@@ -55,12 +56,6 @@ record FrameSession(ClientSession ssh, DataInputStream in, DataOutputStream out,
                             e);
         } finally {
             answered.complete(true);
-        }
-    }
-
-    private static String script() throws IOException {
-        try (InputStream script = requireNonNull(FrameSession.class.getResourceAsStream("streams.pl"))) {
-            return new String(script.readAllBytes(), UTF_8);
         }
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
 import java.io.IOException;
@@ -171,8 +172,6 @@ public final class SshLink {
     /** The line with which a shell runs a command in the machine's environment; all words are quoted. */
     static String shellLine(List<String> words) {
         return SshMachine.ENVIRONMENT + "; exec "
-                + words.stream()
-                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                        .collect(Collectors.joining(" "));
+                + words.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
     }
 }

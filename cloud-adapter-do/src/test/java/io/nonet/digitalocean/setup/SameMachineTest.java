@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.digitalocean.ssh.SshMachine;
 import io.nonet.topology.Role;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,8 @@ class SameMachineTest {
                     .forEach(file -> expected.put(rootfs.relativize(file).toString(), Files.isExecutable(file)));
         }
         Map<String, Boolean> carried = new TreeMap<>();
-        try (var tar = new TarInputStream(new ByteArrayInputStream(MachineSetUp.resource("rootfs.tar")))) {
+        try (var tar =
+                new TarInputStream(new ByteArrayInputStream(Resources.bytes(MachineSetUp.class, "rootfs.tar")))) {
             for (TarEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.isFile()) {
                     carried.put(entry.getName(), (entry.getMode() & 0111) != 0);

@@ -2,6 +2,7 @@ package io.nonet.client.consul;
 
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
+import io.nonet.client.RaftStatus;
 import io.nonet.client.UnexpectedAnswerException;
 import java.net.URI;
 import java.time.Duration;
@@ -87,8 +88,8 @@ public final class ConsulClient {
         return api;
     }
 
-    public ConsulStatus status() {
-        return new ConsulStatus(api);
+    public RaftStatus status() {
+        return new RaftStatus(api);
     }
 
     public ConsulAcl acl() {

@@ -2,6 +2,7 @@ package io.nonet.client.nomad;
 
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
+import io.nonet.client.RaftStatus;
 import io.nonet.client.UnexpectedAnswerException;
 import java.net.URI;
 import java.time.Duration;
@@ -92,8 +93,8 @@ public final class NomadClient {
         return api;
     }
 
-    public NomadStatus status() {
-        return new NomadStatus(api);
+    public RaftStatus status() {
+        return new RaftStatus(api);
     }
 
     public NomadAcl acl() {

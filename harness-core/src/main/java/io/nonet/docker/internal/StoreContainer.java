@@ -1,7 +1,5 @@
 package io.nonet.docker.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.dockerjava.api.DockerClient;
@@ -12,9 +10,9 @@ import com.github.dockerjava.api.model.Image;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
+import io.nonet.topology.internal.Resources;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +30,7 @@ final class StoreContainer implements AutoCloseable {
     /** Another container may have the lock while it deletes gigabytes. */
     static final Duration LIMIT = Duration.ofMinutes(10);
 
-    static final String SCRIPT = script();
+    static final String SCRIPT = Resources.text(StoreContainer.class, "image-store.pl");
 
     private final DockerClient docker;
     private final TemporaryContainer container;
@@ -119,14 +117,6 @@ final class StoreContainer implements AutoCloseable {
                 ImageStore.NAME,
                 problem + ": " + String.valueOf(cause.getMessage()).strip(),
                 cause);
-    }
-
-    private static String script() {
-        try (InputStream script = requireNonNull(StoreContainer.class.getResourceAsStream("image-store.pl"))) {
-            return new String(script.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

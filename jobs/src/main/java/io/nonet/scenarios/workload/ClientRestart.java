@@ -9,6 +9,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.Notes;
@@ -98,7 +99,7 @@ final class ClientRestart {
             files.add(new MachineFile("/etc/docker/daemon.json", engine.toString(), 0600));
         });
         registry.proxy().ifPresent(proxy -> {
-            String exports = "export HTTP_PROXY=%1$s\nexport HTTPS_PROXY=%1$s\n".formatted(JobFile.quoted(proxy));
+            String exports = "export HTTP_PROXY=%1$s\nexport HTTPS_PROXY=%1$s\n".formatted(ShellWord.quoted(proxy));
             files.add(new MachineFile(PROXY, exports, 0600));
         });
         files.add(new MachineFile(

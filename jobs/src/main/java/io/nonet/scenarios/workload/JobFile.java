@@ -351,9 +351,4 @@ public record JobFile(
                     e);
         }
     }
-
-    /** Quotes a word for a POSIX shell. */
-    static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
-    }
 }

@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.outline.ReadFiles;
@@ -97,7 +98,7 @@ final class NomadCommand {
     private List<MachineFile> machineFiles(Path working) {
         List<MachineFile> files = new ArrayList<>();
         StringBuilder run = new StringBuilder(
-                "cd " + JobFile.quoted(working.toString()) + " || exit\nulimit -t " + PROCESSOR_SECONDS + "\n");
+                "cd " + ShellWord.quoted(working.toString()) + " || exit\nulimit -t " + PROCESSOR_SECONDS + "\n");
         // Every user of the host sees the command line, so the values go through the environment.
         Map<String, String> environment = new TreeMap<>(file.environment());
         file.variables().forEach((variable, value) -> environment.put("NOMAD_VAR_" + variable, value));
@@ -116,12 +117,12 @@ final class NomadCommand {
                 String copy = copyOf(number++);
                 String text = VariableFileText.without(file.variables().keySet(), ValuesFile.text(values));
                 files.add(new MachineFile(copy, text, 0600));
-                run.append(" -var-file ").append(JobFile.quoted(copy));
+                run.append(" -var-file ").append(ShellWord.quoted(copy));
             }
             // Nomad refuses an unknown variable only on the command line.
-            undeclared().forEach(variable -> run.append(" -var ").append(JobFile.quoted(variable + "=")));
+            undeclared().forEach(variable -> run.append(" -var ").append(ShellWord.quoted(variable + "=")));
         }
-        run.append(" -- ").append(JobFile.quoted(fileName)).append('\n');
+        run.append(" -- ").append(ShellWord.quoted(fileName)).append('\n');
         files.add(new MachineFile(folder + "/run", run.toString(), 0600));
         return files;
     }

@@ -19,7 +19,8 @@ public record TypedCommand(long fromNanos, long toNanos, String line, OptionalIn
         line = Words.shortened(line, MAX_LENGTH);
     }
 
-    static String line(List<String> words) {
+    /** Joins words to a command line for a POSIX shell, with quotes where needed. */
+    public static String line(List<String> words) {
         return words.stream()
                 .map(word -> word.matches("[\\w./=:,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));

@@ -13,8 +13,13 @@ public final class Resources {
 
     /** The text of a file in the package of a class, or at a path that begins with a slash. */
     public static String text(Class<?> beside, String name) {
+        return new String(bytes(beside, name), UTF_8);
+    }
+
+    /** The same for a file that is not text. */
+    public static byte[] bytes(Class<?> beside, String name) {
         try (InputStream file = beside.getResourceAsStream(name)) {
-            return new String(requireNonNull(file, name).readAllBytes(), UTF_8);
+            return requireNonNull(file, name).readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the resource " + name, e);
         }

@@ -1,15 +1,10 @@
 package io.nonet.jobs.internal.image;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Driver;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.List;
 
@@ -21,16 +16,8 @@ public final class PauseImage {
 
     /** Makes it on the clients that lack it. */
     public static void provide(Cluster cluster) {
-        List<String> command = List.of("bash", "-c", script());
+        List<String> command = List.of("bash", "-c", Resources.text(DockerProvisioner.class, SCRIPT));
         Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
                 .run(Duration.ofMinutes(2), "cannot build the pause image", command));
-    }
-
-    private static String script() {
-        try (InputStream script = requireNonNull(DockerProvisioner.class.getResourceAsStream(SCRIPT), SCRIPT)) {
-            return new String(script.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

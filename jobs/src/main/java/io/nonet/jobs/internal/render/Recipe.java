@@ -1,6 +1,7 @@
 package io.nonet.jobs.internal.render;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.cluster.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -270,6 +271,6 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
     }
 
     private static String quoted(String word) {
-        return word.matches("[\\w./=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[\\w./=-]+") ? word : ShellWord.quoted(word);
     }
 }

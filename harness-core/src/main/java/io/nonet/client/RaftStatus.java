@@ -1,15 +1,14 @@
-package io.nonet.client.consul;
+package io.nonet.client;
 
-import io.nonet.client.HttpApi;
 import java.util.List;
 import java.util.Optional;
 
-/** The leader, as one agent knows it. */
-public final class ConsulStatus {
+/** The leader and its peers, as one agent of Consul or Nomad knows them. */
+public final class RaftStatus {
 
     private final HttpApi api;
 
-    ConsulStatus(HttpApi api) {
+    public RaftStatus(HttpApi api) {
         this.api = api;
     }
 
