@@ -8,10 +8,9 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.file.TextDecoder;
+import io.nonet.topology.internal.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -41,11 +40,9 @@ final class Configuring {
             if (bytes.length > LARGEST) {
                 throw new TopologyException(name, "at most 8 MB", "more");
             }
-            return TextDecoder.decode(bytes);
-        } catch (CharacterCodingException e) {
-            throw new TopologyException(name, "a text file", "other bytes");
+            return Utf8.decode(bytes);
         } catch (IOException e) {
-            throw new TopologyException(name, "a file that can be read", FileErrors.reason(e));
+            throw new TopologyException(name, "a file that can be read", "none").saying(FileErrors.reason(e));
         }
     }
 

@@ -34,8 +34,7 @@ class OperationsIT {
     @Test
     void configuresCopiesAndRefusesWithoutAChange() throws Exception {
         up("");
-        Files.writeString(
-                folder.resolve("rack.hcl"), "\uFEFFlog_level = \"debug\"\r\nclient { meta { rack = \"r7\" } }\r\n");
+        Files.writeString(folder.resolve("rack.hcl"), "log_level = \"debug\"\r\nclient { meta { rack = \"r7\" } }\r\n");
         assertThat(ok("configure nomad-client rack.hcl"))
                 .contains("client.meta")
                 .doesNotContain("log_level");

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
+import io.nonet.topology.internal.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -60,7 +60,7 @@ public record Project(Path folder) {
 
     private static Optional<String> nameIn(Path file) {
         try {
-            String text = TextDecoder.decode(Files.readAllBytes(file));
+            String text = Utf8.forSearch(Files.readAllBytes(file));
             try {
                 // The agents' configuration files do not matter for the name.
                 return Optional.of(TopologyFile.parse(file.toString(), text, named -> "{}", like -> Optional.empty())

@@ -15,10 +15,11 @@ import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
-import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.Allowed;
+import io.nonet.topology.internal.Utf8;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
@@ -141,7 +142,9 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
     private static String text(Class<?> test, String config) {
         Path file = Path.of(config).toAbsolutePath();
         try (InputStream resource = test.getResourceAsStream(config)) {
-            return TextDecoder.decode(resource == null ? Files.readAllBytes(file) : resource.readAllBytes());
+            return Utf8.decode(resource == null ? Files.readAllBytes(file) : resource.readAllBytes());
+        } catch (CharConversionException e) {
+            throw new TopologyException(config, "text in UTF-8", "other bytes").saying(FileErrors.reason(e));
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
                     "Cannot read the topology " + config + " of " + test.getName()

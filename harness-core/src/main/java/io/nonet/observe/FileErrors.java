@@ -46,7 +46,7 @@ public final class FileErrors {
             return "the folder is not empty";
         }
         if (error instanceof CharacterCodingException) {
-            return "not a text file";
+            return "not text in UTF-8";
         }
         String message = error instanceof FileSystemException ofFile ? ofFile.getReason() : error.getMessage();
         return Objects.requireNonNullElse(message, error.toString());

@@ -11,12 +11,14 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentSettings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AgentFolderTest {
     private static final String AGENT =
@@ -27,7 +29,7 @@ class AgentFolderTest {
 
     @Test
     void aRunningClusterKeepsWhatWasReadBesideKeysHiddenFilesAndLoops() throws IOException {
-        Files.writeString(folder.resolve("nomad.hcl"), AGENT, StandardCharsets.UTF_16);
+        Files.writeString(folder.resolve("nomad.hcl"), AGENT);
         Files.write(folder.resolve("._nomad.hcl"), new byte[] {0, 5, 22, 7});
         Files.write(folder.resolve("agent.key"), new byte[] {0, -1});
         Files.createSymbolicLink(folder.resolve("again"), folder);
@@ -40,6 +42,33 @@ class AgentFolderTest {
         assertThat(AgentSettings.of(running, running.node("node-0"), Agent.NOMAD)
                         .text("server.heartbeat_grace"))
                 .contains("1m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16, it is in UTF-16", "UTF-16LE, it is in UTF-16", "ISO-8859-1, line 1 is not in UTF-8"})
+    void refusesSettingsOrValuesInAnotherEncoding(Charset charset, String cause) throws IOException {
+        Files.writeString(folder.resolve("nomad.hcl"), AGENT);
+        for (String name : List.of("telemetry.hcl", "prod.tfvars")) {
+            Path file = Files.writeString(folder.resolve(name), "# Köln\n", charset);
+
+            assertThatThrownBy(() -> AgentFolder.read(folder, "ours", List.of()))
+                    .isInstanceOf(TopologyException.class)
+                    .hasMessageContainingAll("ours/" + name, cause, "as UTF-8");
+            Files.move(file, Files.createDirectories(folder.resolve("tests")).resolve(name));
+        }
+        assertThat(AgentFolder.read(folder, "ours", List.of()).nomadServers()).hasSize(1);
+    }
+
+    @Test
+    void refusesAByteOrderMarkOnlyInAFileThatAnAgentGets() throws IOException {
+        Files.writeString(folder.resolve("nomad.hcl.j2"), AGENT);
+        Files.writeString(folder.resolve("package.json"), "\uFEFF{\"scripts\": {}}");
+        Files.writeString(folder.resolve("values.yml"), "\uFEFFa: b\r\n");
+        assertThat(AgentFolder.read(folder, "ours", List.of()).nomadServers()).hasSize(1);
+
+        Files.writeString(folder.resolve("nomad.hcl"), "\uFEFF" + AGENT);
+        assertThatThrownBy(() -> AgentFolder.read(folder, "ours", List.of()))
+                .hasMessageContaining("nomad.hcl: it begins with a byte order mark, which Nomad refuses");
     }
 
     @Test

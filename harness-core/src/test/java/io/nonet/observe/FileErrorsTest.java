@@ -24,7 +24,7 @@ class FileErrorsTest {
         assertThat(reason(() -> Files.createDirectories(file))).isEqualTo(file + " already exists");
         assertThat(reason(() -> Files.list(file).close())).isEqualTo("not a folder");
         assertThat(reason(() -> Files.delete(folder))).isEqualTo("the folder is not empty");
-        assertThat(reason(() -> Files.readString(file))).isEqualTo("not a text file");
+        assertThat(reason(() -> Files.readString(file))).isEqualTo("not text in UTF-8");
         assertThat(reason(() -> Files.writeString(folder, ""))).doesNotContain("java", folder.toString());
         assertThat(FileErrors.reason(new UncheckedIOException(new AccessDeniedException("x"))))
                 .isEqualTo("no permission for x");

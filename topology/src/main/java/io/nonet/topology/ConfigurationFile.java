@@ -1,6 +1,7 @@
 package io.nonet.topology;
 
 import io.nonet.topology.internal.SettingTable;
+import io.nonet.topology.internal.Utf8;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -33,6 +34,10 @@ public record ConfigurationFile(Agent agent, Set<Role> roles, String name, Strin
         }
         if (text.indexOf('\0') >= 0) {
             throw new TopologyException(name, "text in UTF-8", "a character U+0000, as in UTF-16");
+        }
+        if (text.startsWith(Utf8.BYTE_ORDER_MARK)) {
+            throw new TopologyException(name, "UTF-8 without BOM", "a byte order mark")
+                    .saying(Utf8.MARK_REFUSED.formatted(agent.title()));
         }
         roles = Collections.unmodifiableSet(EnumSet.copyOf(roles));
         for (Role role : roles) {

@@ -16,9 +16,7 @@ import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.TimedObservation;
-import io.nonet.topology.file.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -108,11 +106,9 @@ public final class Histories {
     /** Reads the whole file at once, because a pipe can be read only once. */
     private static byte[] bytes(Path file) {
         try {
-            return TextDecoder.toUtf8(Files.readAllBytes(file));
+            return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
             throw new HistoryException(file + ": there is no such file", e);
-        } catch (CharacterCodingException e) {
-            throw new HistoryException(file + ": expected text, found binary data", e);
         } catch (AccessDeniedException e) {
             throw new HistoryException(file + ": you do not have permission to read it", e);
         } catch (IOException e) {

@@ -20,6 +20,7 @@ import io.nonet.chaos.history.HistoryFile.Lines.Line;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.Freshness;
 import io.nonet.observe.Outcome;
+import io.nonet.topology.internal.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -306,12 +307,15 @@ final class HistoryFile {
             ByteBuffer line = ByteBuffer.wrap(bytes, start, at - start);
             at++;
             number++;
-            if (StandardCharsets.UTF_8.newDecoder().decode(line, text, ended).isError()) {
-                throw builder.wrong(number, "expected UTF-8, found other bytes");
-            }
+            boolean isInvalid = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(line, text, ended)
+                    .isError();
             String decoded = text.flip().toString();
-            boolean marked = number == 1 && decoded.startsWith("\uFEFF");
-            return new Line(number, marked ? decoded.substring(1) : decoded, ended);
+            if (isInvalid || (number == 1 && decoded.contains("\0"))) {
+                throw builder.wrong(number, Utf8.problem(bytes));
+            }
+            return new Line(number, number == 1 ? Utf8.withoutMark(decoded) : decoded, ended);
         }
     }
 }

@@ -10,7 +10,7 @@ import io.nonet.observe.Outcome;
 import io.nonet.observe.RunFile;
 import io.nonet.observe.Timeline;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoriesTest {
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2030-01-01T00:00:00Z"), ZoneOffset.UTC);
@@ -36,10 +38,14 @@ class HistoriesTest {
         assertThat(Histories.read(file, Optional.empty()).operations()).hasSize(1);
     }
 
-    @Test
-    void readsUtf16() throws IOException {
-        Path file = Files.write(folder.resolve("h.jsonl"), HistoryFileTest.sample(), StandardCharsets.UTF_16LE);
-        assertThat(Histories.read(file, Optional.empty()).operations()).hasSize(1);
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE"})
+    void refusesUtf16(Charset charset) throws IOException {
+        Path file = Files.write(folder.resolve("h.jsonl"), HistoryFileTest.sample(), charset);
+
+        assertThatThrownBy(() -> Histories.read(file, Optional.empty()))
+                .isInstanceOf(HistoryException.class)
+                .hasMessage(file + ":1: it is in UTF-16; save it as UTF-8");
     }
 
     @Test

@@ -178,7 +178,7 @@ class HistoryFileTest {
         byte[] latin = (WRITE + "\n\u00e4\n" + WRITTEN).getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> parse(latin))
                 .isInstanceOf(HistoryException.class)
-                .hasMessage("h:2: expected UTF-8, found other bytes");
+                .hasMessage("h:2: line 2 is not in UTF-8; save the file as UTF-8");
     }
 
     @Test
@@ -279,7 +279,7 @@ class HistoryFileTest {
         assertThat(parse(within).cutOff()).isTrue();
         byte[] wrong = Arrays.copyOf(whole, whole.length + 1);
         wrong[whole.length] = (byte) 0xFF;
-        assertThatThrownBy(() -> parse(wrong)).hasMessageContaining("h:3: expected UTF-8");
+        assertThatThrownBy(() -> parse(wrong)).hasMessageContaining("h:3: line 3 is not in UTF-8");
     }
 
     @Test

@@ -298,7 +298,8 @@ public final class UpCommand extends CliCommand {
         for (Agent agent : Agent.values()) {
             for (String given : agent == Agent.CONSUL ? consulConfig : nomadConfig) {
                 try {
-                    builder.configuration(ConfigurationFile.read(agent, given, path -> InputFile.text(Path.of(path))));
+                    builder.configuration(
+                            ConfigurationFile.read(agent, given, path -> InputFile.asSaved(Path.of(path))));
                 } catch (TopologyException e) {
                     refusals.add(e);
                 }

@@ -1,6 +1,5 @@
 package io.nonet.cli.launch;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,9 +88,24 @@ class TopologyOptionsTest {
         write("nonet.yaml", "\uFEFF" + text);
         assertThat(command().topology().versions()).isEqualTo(PINNED);
         assertThat(command().cluster()).isEqualTo("team");
+    }
 
-        Files.writeString(folder.resolve("nonet.yaml"), text, UTF_16);
-        assertThat(command().topology().versions()).isEqualTo(PINNED);
+    @ParameterizedTest
+    @CsvSource({"UTF-16, it is in UTF-16", "UTF-16LE, it is in UTF-16", "ISO-8859-1, line 1 is not in UTF-8"})
+    void refusesAnotherEncodingAndStillKnowsTheClustersName(Charset charset, String cause) throws IOException {
+        Files.writeString(folder.resolve("nonet.yaml"), "# Köln\n" + TEAM, charset);
+
+        assertThatThrownBy(() -> command().topology()).hasMessageContainingAll("nonet.yaml: " + cause, "as UTF-8");
+        assertThat(command().cluster()).isEqualTo("team");
+    }
+
+    @Test
+    void refusesAByteOrderMarkInAnAgentsFile() throws IOException {
+        write("nonet.yaml", "configuration: {nomad: more.hcl}");
+        write("more.hcl", "\uFEFFlog_level = \"debug\"\r\n");
+
+        assertThatThrownBy(() -> command().topology())
+                .hasMessageContaining("more.hcl: it begins with a byte order mark, which Nomad refuses");
     }
 
     @Test

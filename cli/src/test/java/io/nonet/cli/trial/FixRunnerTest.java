@@ -33,7 +33,6 @@ import io.nonet.trial.testing.TestingTrials.World;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -47,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code --fix} prints and writes. */
 class FixRunnerTest {
@@ -158,11 +158,10 @@ class FixRunnerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "windows-1252, false"})
-    void writesThroughALinkAndKeepsModeAndEncoding(Charset charset, boolean hasMark) throws IOException {
+    @ValueSource(booleans = {true, false})
+    void writesThroughALinkAndKeepsModeAndByteOrderMark(boolean hasMark) throws IOException {
         String text = (hasMark ? "\uFEFF" : "") + "# caf\u00e9\n" + JOB;
-        Files.setPosixFilePermissions(
-                Files.writeString(file, text, charset), PosixFilePermissions.fromString("rw-r-----"));
+        Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rw-r-----"));
         Path link = Files.createSymbolicLink(folder.resolve("link.nomad"), file);
 
         assertThat(run(true, false, drainNeeds(List.of("delay"), "delay"), JobFile.read(link)))
@@ -170,7 +169,7 @@ class FixRunnerTest {
 
         assertThat(link).isSymbolicLink();
         assertThat(file)
-                .hasBinaryContent(text.replace("= 1\n", "= 1\n    delay = 1\n").getBytes(charset));
+                .hasBinaryContent(text.replace("= 1\n", "= 1\n    delay = 1\n").getBytes(UTF_8));
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("web.nomad", "link.nomad");
     }

@@ -3,13 +3,12 @@ package io.nonet.cluster.internal;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.internal.AgentText;
+import io.nonet.topology.internal.Utf8;
 import io.nonet.topology.internal.template.AgentTexts;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -91,12 +90,12 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
             content = file.readNBytes(LARGEST);
             bytes += content.length;
             if (attributes.size() <= LARGEST) {
-                texts.put(relative, TextDecoder.decode(content));
+                texts.put(relative, Utf8.decode(content));
             } else if (isLoaded(path) || (isNamedAfterAnAgent(path) && hasAgentsKeys(content))) {
                 throw new TopologyException(name + "/" + relative, "an agent's file of at most 256 KB", "a larger one");
             }
-        } catch (CharacterCodingException e) {
-            if (isLoaded(path) || hasAgentsKeys(content)) {
+        } catch (CharConversionException e) {
+            if (isLoaded(path) || hasAgentsKeys(content) || AgentTexts.mustBeText(relative)) {
                 throw unreadable(path, e);
             }
         } catch (IOException e) {
@@ -129,7 +128,7 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
     }
 
     private static boolean hasAgentsKeys(byte[] content) {
-        return AgentText.hasAgentsKeys(new String(content, StandardCharsets.ISO_8859_1));
+        return AgentText.hasAgentsKeys(Utf8.forSearch(content));
     }
 
     @Override
@@ -157,8 +156,6 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
 
     private TopologyException unreadable(Path path, IOException e) {
         return new TopologyException(name + "/" + folder.relativize(path), "a readable text", "none")
-                .saying("cannot be read: "
-                        + (e instanceof CharacterCodingException ? "it is not text" : FileErrors.reason(e))
-                        + ". Correct that, or move it out of the folder.");
+                .saying("cannot be read: " + FileErrors.reason(e) + ". Correct that, or move it out of the folder.");
     }
 }

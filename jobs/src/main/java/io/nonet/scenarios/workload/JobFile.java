@@ -18,12 +18,12 @@ import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.internal.Resources;
+import io.nonet.topology.internal.Utf8;
 import java.io.BufferedInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ public record JobFile(
      * Reads a user's job file. It may call {@code file()} and similar functions for files in its Git repository, or else in the working folder or its own. Variables such as
      * {@code NOMAD_VAR_count=2} are taken from the environment.
      *
-     * @throws JobFileException if the file is missing, empty or binary, has more than 8 MB, or is a pipe, which could not be read a second time;
+     * @throws JobFileException if the file is missing, empty or not in UTF-8, has more than 8 MB, or is a pipe, which could not be read a second time;
      *     or if Gradle runs the test, and would skip it after a change of the file
      */
     public static JobFile read(Path file) {
@@ -105,7 +105,7 @@ public record JobFile(
         try {
             ParserLimits.requireSize(file.toString(), Files.size(file));
             GradleInputs.require(file);
-            String hcl = TextDecoder.decode(Files.readAllBytes(file));
+            String hcl = ValuesFile.asNomadReads(file.toString(), Utf8.decode(Files.readAllBytes(file)));
             if (hcl.isBlank()) {
                 throw new JobFileException(file + ": expected a job in HCL, found an empty file");
             }
@@ -113,8 +113,8 @@ public record JobFile(
                     file.toString(), hcl, Optional.of(file.toAbsolutePath()), Map.of(), List.of(), JobNeeds.NONE);
         } catch (NoSuchFileException e) {
             throw new JobFileException(file + ": no such job file", e);
-        } catch (CharacterCodingException e) {
-            throw new JobFileException(file + ": expected a job in HCL, found a binary file", e);
+        } catch (CharConversionException e) {
+            throw new JobFileException(file + ": " + FileErrors.reason(e), e);
         } catch (IOException e) {
             throw new JobFileException("Cannot read the job file " + file + ": " + FileErrors.reason(e), e);
         }
@@ -124,14 +124,14 @@ public record JobFile(
      * Reads a job file from a stream, such as standard input. As for {@link #read(Path)}, with the files in a folder.
      *
      * @param name for messages
-     * @throws JobFileException if it is empty, binary, or has more than 8 MB
+     * @throws JobFileException if it is empty, not in UTF-8, or has more than 8 MB
      */
     public static JobFile read(String name, InputStream stream, Path folder) {
         try {
             // Java 17's own method of a file's stream seeks, which a pipe cannot.
             byte[] bytes = new BufferedInputStream(stream).readNBytes(ParserLimits.LARGEST + 1);
             ParserLimits.requireSize(name, bytes.length);
-            String hcl = TextDecoder.decode(bytes);
+            String hcl = ValuesFile.asNomadReads(name, Utf8.decode(bytes));
             if (hcl.isBlank()) {
                 throw new JobFileException(name + ": expected a job in HCL or JSON, found nothing");
             }
@@ -142,8 +142,6 @@ public record JobFile(
                     Map.of(),
                     List.of(),
                     JobNeeds.NONE);
-        } catch (CharacterCodingException e) {
-            throw new JobFileException(name + ": expected a job in HCL or JSON, found binary data", e);
         } catch (IOException e) {
             throw new JobFileException("Cannot read " + name + ": " + FileErrors.reason(e), e);
         }
@@ -161,7 +159,7 @@ public record JobFile(
         if (!Files.isRegularFile(file)) {
             throw new JobFileException(file + ": no such variable file");
         }
-        ParserLimits.requireDepth(file.toString(), ValuesFile.text(file));
+        ParserLimits.requireDepth(file.toString(), ValuesFile.asNomadReads(file.toString(), ValuesFile.asSaved(file)));
         List<Path> more = new ArrayList<>(variableFiles);
         more.add(file.toAbsolutePath());
         return new JobFile(name, hcl, path, variables, more, needs, reading);

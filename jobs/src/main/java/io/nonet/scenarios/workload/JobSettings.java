@@ -83,8 +83,9 @@ public final class JobSettings {
                 name -> InputKeys.SECRET.option() + ": expected ENGINE/PATH/KEY=VALUE, such as kv/shop/db/password=…"));
         for (Map.Entry<String, String> policy :
                 settings.named(InputKeys.VAULT_POLICY).entrySet()) {
+            Path file = settings.path(InputKeys.VAULT_POLICY, policy.getValue());
             needs = needs.withPolicy(
-                    policy.getKey(), ValuesFile.text(settings.path(InputKeys.VAULT_POLICY, policy.getValue())));
+                    policy.getKey(), ValuesFile.requireNoMark(file.toString(), ValuesFile.asSaved(file), "Vault"));
         }
         return settings.path(InputKeys.VAULT_SETUP)
                 .map(Path::toAbsolutePath)

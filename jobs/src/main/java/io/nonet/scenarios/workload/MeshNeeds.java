@@ -57,7 +57,8 @@ public record MeshNeeds(Map<String, String> entries, List<Intention> intentions)
      * @throws JobFileException if the file cannot be read
      */
     public MeshNeeds withEntry(Path file) {
-        return new MeshNeeds(JobNeeds.merged(entries, Map.of(file.toString(), ValuesFile.text(file))), intentions);
+        String text = ValuesFile.requireNoMark(file.toString(), ValuesFile.asSaved(file), "Consul");
+        return new MeshNeeds(JobNeeds.merged(entries, Map.of(file.toString(), text)), intentions);
     }
 
     void setUp(Cluster cluster) {

@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import io.nonet.client.Json;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.observe.FileErrors;
-import io.nonet.topology.file.TextDecoder;
+import io.nonet.topology.internal.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,11 +154,30 @@ final class ValuesFile {
         }
     }
 
+    /** A job or its variables without a byte order mark, which Nomad skips in HCL and refuses in JSON. */
+    static String asNomadReads(String name, String text) {
+        String unmarked = Utf8.withoutMark(text);
+        return unmarked.stripLeading().startsWith("{") ? requireNoMark(name, text, "Nomad") : unmarked;
+    }
+
+    /** @throws JobFileException if the text begins with a byte order mark */
+    static String requireNoMark(String name, String text, String program) {
+        if (text.startsWith(Utf8.BYTE_ORDER_MARK)) {
+            throw new JobFileException(name + ": " + Utf8.MARK_REFUSED.formatted(program));
+        }
+        return text;
+    }
+
     /** @throws JobFileException if the file cannot be read */
     static String text(Path file) {
+        return Utf8.withoutMark(asSaved(file));
+    }
+
+    /** The text with its byte order mark. */
+    static String asSaved(Path file) {
         try {
             ParserLimits.requireSize(file.toString(), Files.size(file));
-            return TextDecoder.decode(Files.readAllBytes(file));
+            return Utf8.decode(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new JobFileException("Cannot read " + file + ": " + FileErrors.reason(e), e);
         }

@@ -1,6 +1,7 @@
 package io.nonet.scenarios.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.JobNeeds.Dispatch;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GivenValuesTest {
     private static final JobFile WEB = new JobFile("web", "");
@@ -24,12 +25,19 @@ class GivenValuesTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void hidesTheValuesOfAVariableFile(String charset) throws IOException {
+    @CsvSource({"UTF-16, it is in UTF-16", "UTF-16LE, it is in UTF-16", "ISO-8859-1, line 1 is not in UTF-8"})
+    void refusesAVariableFileInAnotherEncoding(Charset charset, String cause) throws IOException {
+        Path file = Files.writeString(folder.resolve("prod.vars"), "city = \"Köln\"", charset);
+
+        assertThatThrownBy(() -> WEB.withVariableFile(file)).hasMessageContaining(file + ": " + cause);
+        assertThatThrownBy(() -> JobNeeds.NONE.withNomadVariables(file)).hasMessageContaining(file + ": " + cause);
+    }
+
+    @Test
+    void hidesTheValuesOfAVariableFile() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("prod.vars"),
-                "\uFEFFlicence = <<END\r\nfrom-a-heredoc\r\nEND\r\npasswords = [\"from-a-list\"]\r\n",
-                Charset.forName(charset));
+                "\uFEFFlicence = <<END\r\nfrom-a-heredoc\r\nEND\r\npasswords = [\"from-a-list\"]\r\n");
 
         assertThat(WEB.withVariableFile(file).withoutSecrets("passwords from-a-heredoc from-a-list"))
                 .isEqualTo("passwords [redacted] [redacted]");

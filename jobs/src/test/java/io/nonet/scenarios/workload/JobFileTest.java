@@ -1,16 +1,17 @@
 package io.nonet.scenarios.workload;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.jobs.testing.TestingCluster;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JobFileTest {
     @TempDir
@@ -37,7 +38,7 @@ class JobFileTest {
                 .hasMessage(empty + ": expected a job in HCL, found an empty file");
         assertThatThrownBy(() -> JobFile.read(bytes))
                 .isInstanceOf(JobFileException.class)
-                .hasMessage(bytes + ": expected a job in HCL, found a binary file");
+                .hasMessage(bytes + ": it is a binary file, not text in UTF-8");
         assertThatThrownBy(() -> JobFile.read(missing))
                 .isInstanceOf(JobFileException.class)
                 .hasMessage(missing + ": no such job file");
@@ -53,14 +54,25 @@ class JobFileTest {
                         + " which can be read only once; save it to a file first");
     }
 
-    @Test
-    void readsLatin1AndUtf16() throws IOException {
-        String hcl = "# Köln\njob \"web\" {}";
-        Path latin = Files.write(folder.resolve("latin.nomad"), hcl.getBytes(ISO_8859_1));
-        Path wide = Files.write(folder.resolve("wide.nomad"), hcl.getBytes(UTF_16));
+    @ParameterizedTest
+    @CsvSource({"UTF-16, it is in UTF-16", "UTF-16LE, it is in UTF-16", "ISO-8859-1, line 1 is not in UTF-8"})
+    void refusesAnotherEncoding(Charset charset, String cause) throws IOException {
+        Path file = Files.writeString(folder.resolve("web.nomad"), "# Köln\njob \"web\" {}", charset);
 
-        assertThat(JobFile.read(latin).hcl()).isEqualTo(hcl);
-        assertThat(JobFile.read(wide).hcl()).isEqualTo(hcl);
+        assertThatThrownBy(() -> JobFile.read(file))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContainingAll(file + ": " + cause, "as UTF-8");
+    }
+
+    @Test
+    void takesAByteOrderMarkInHclAndNotInJsonAsNomadDoes() throws IOException {
+        Path hcl = Files.writeString(folder.resolve("web.nomad"), "\uFEFFjob \"web\" {\r\n}");
+        Path json = Files.writeString(folder.resolve("web.json"), "\uFEFF{}");
+        String refusal = json + ": it begins with a byte order mark, which Nomad refuses";
+
+        assertThat(JobFile.read(hcl).hcl()).isEqualTo("job \"web\" {\r\n}");
+        assertThatThrownBy(() -> JobFile.read(json)).hasMessageStartingWith(refusal);
+        assertThatThrownBy(() -> JobFile.read(hcl).withVariableFile(json)).hasMessageStartingWith(refusal);
     }
 
     @Test

@@ -79,6 +79,9 @@ final class AgentFiles {
                     .ifPresent(agent -> files.add(
                             new MissingValueResolver(agent, read.text, remarks).resolve(read.settings.all())));
         }
+        files.stream()
+                .filter(file -> file.use() != Use.WRITTEN)
+                .forEach(file -> remarks.requireNoMark(file.text().file(), file.agent()));
         reader.onlyVariables.forEach(read -> reader.askForContent(read, files));
         return MachineFolders.arrange(files, remarks);
     }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 public record AgentText(String file, String path, String kind, Use use, List<Line> lines, Set<String> unset) {
     private static final Pattern OF_AN_AGENT = Pattern.compile(
-            "(?m)^[ \\t{]*+\"?(data_dir|bootstrap_expect|retry_join|bind_addr|node_class)\"?[ \\t]*+(=|(?<=\"):)"
-                    + "|^[ \\t{]*+\"?(server|client)\"?[ \\t=:\\[]*+\\{[^{}]{0,500}\\benabled\\b");
+            "(?m)^[ \\t{\uFEFF]*+\"?(data_dir|bootstrap_expect|retry_join|bind_addr|node_class)\"?[ \\t]*+(=|(?<=\"):)"
+                    + "|^[ \\t{\uFEFF]*+\"?(server|client)\"?[ \\t=:\\[]*+\\{[^{}]{0,500}\\benabled\\b");
 
     /** What is known of the machines that get a text. */
     public enum Use {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Reads the settings of a configuration in HCL 1 or JSON.
  *
  * <p>Its tokens are those of {@code hcl/scanner/scanner.go} in hashicorp/hcl 1.0, with which both agents read their files. The agents
- * check the rest of the file.
+ * check the rest of the file, such as its commas: in JSON, Nomad takes one before a closing bracket, and Consul does not.
  */
 public final class ConfigurationReader {
     private static final int DEEPEST = 50;
@@ -89,6 +89,9 @@ public final class ConfigurationReader {
         open.push(new Level(List.of(), false, 1, List.of(), 0, -1));
         for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
             String read = token.kind() == Kind.OPENING ? string(token.text()) : token.text();
+            if (!isHcl && (token.isComment() || read.equals("=") || read.startsWith("<"))) {
+                throw wrong("JSON", token.isComment() ? "a comment" : "the syntax of HCL");
+            }
             if (read.matches("[\n},]")) {
                 endMissingValues();
             }
@@ -152,6 +155,8 @@ public final class ConfigurationReader {
             } else {
                 value(Form.LITERAL, token);
             }
+        } else if (!isHcl) {
+            throw wrong("a key in quotation marks", "something else");
         } else {
             String rest = WORD.matcher(token).replaceFirst("");
             if (!rest.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
@@ -76,6 +77,14 @@ public final class Remarks {
      */
     public void keep(Map<String, String> files, Set<String> included) {
         sources = new SourceFiles(Map.copyOf(files), Set.copyOf(included), Set.of());
+    }
+
+    /** Refuses a file that an agent gets as it is saved, if it begins with a byte order mark. */
+    void requireNoMark(String file, Agent agent) {
+        if (file.matches("(?s).*\\.(hcl|json)(\\.j2)?")
+                && sources.texts().getOrDefault(file, "").startsWith(Utf8.BYTE_ORDER_MARK)) {
+            refuse(Obstacle.INVALID, file + ": " + Utf8.MARK_REFUSED.formatted(agent.title()));
+        }
     }
 
     public void assume(String what) {

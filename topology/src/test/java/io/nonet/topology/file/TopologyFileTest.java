@@ -263,22 +263,27 @@ class TopologyFileTest {
                 .hasMessageStartingWith("staging.yaml:" + place + ": YAML: expected correct syntax, found an error: ");
     }
 
-    @Test
-    void tabsSeparateAsSpacesDo() {
-        String yaml = """
-                name:~x~# it's a comment
-                ~
-                ~# another
-                drivers:~[~exec,~docker~]~
-                layout~:~~three
-                groups:
-                  east:~
-                    runs:
-                      -~nomad-client
-                    meta:~{rack:~"a: b"}
-                """;
-
-        assertThat(parse(yaml.replace('~', '\t'))).isEqualTo(parse(yaml.replace('~', ' ')));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name:~x",
+                "name: x~# a comment",
+                "name: x~",
+                "name: x\n~\n",
+                "name: x\n~# a comment",
+                "name~: x",
+                "drivers: [~exec,~docker~]",
+                "drivers:\n  -~exec",
+                "drivers:~[exec]",
+                "name:~~\"x\"~",
+                "versions:~\n  nomad: 1.5.0"
+            })
+    void takesATabAsASpaceOrNamesIt(String yaml) {
+        try {
+            assertThat(parse(yaml.replace('~', '\t'))).isEqualTo(parse(yaml.replace('~', ' ')));
+        } catch (TopologyFileException e) {
+            assertThat(e).hasMessageEndingWith("a tab; write a space instead");
+        }
     }
 
     @Test

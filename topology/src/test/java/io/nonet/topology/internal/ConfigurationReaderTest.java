@@ -1,6 +1,7 @@
 package io.nonet.topology.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -11,6 +12,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigurationReaderTest {
@@ -32,6 +34,16 @@ class ConfigurationReaderTest {
                         List.of("5"),
                         "plugin.docker.config.allow_caps",
                         List.of("a", "b")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'// ours', 'expected JSON, found a comment'",
+        "'\"a\" = 1', 'expected JSON, found the syntax of HCL'",
+        "'a: 1', 'expected a key in quotation marks, found something else'"
+    })
+    void refusesWhatNeitherAgentTakesInJson(String line, String problem) {
+        assertThatThrownBy(() -> values("{\n" + line + "\n}")).hasMessage("x:2: " + problem);
     }
 
     @Test

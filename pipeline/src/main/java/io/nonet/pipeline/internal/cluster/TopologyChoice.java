@@ -298,7 +298,7 @@ public final class TopologyChoice {
         List<String> values = read().map(found -> TopologyFile.likeVars(
                         found.name(),
                         InputFile.text(found.path()),
-                        named -> InputFile.text(found.path().resolveSibling(named))))
+                        named -> InputFile.asSaved(found.path().resolveSibling(named))))
                 .orElse(List.of());
         TopologyChoice other = new TopologyChoice(host.silent(), settings, Optional.empty());
         other.derived = Optional.of(AgentFolder.read(folder, name, likeVars(values)));
@@ -308,7 +308,7 @@ public final class TopologyChoice {
                 TopologyFile.parse(
                         found.name(),
                         InputFile.text(found.path()),
-                        named -> InputFile.text(found.path().resolveSibling(named)),
+                        named -> InputFile.asSaved(found.path().resolveSibling(named)),
                         any -> other.derived),
                 found.keys(),
                 found.isChosen()));
@@ -449,7 +449,7 @@ public final class TopologyChoice {
 
     private ReadFile parse(Path path, String name, boolean isNamed) {
         String text = InputFile.text(path);
-        UnaryOperator<String> files = named -> InputFile.text(path.resolveSibling(named));
+        UnaryOperator<String> files = named -> InputFile.asSaved(path.resolveSibling(named));
         Set<String> keys = TopologyFile.keys(name, text, files);
         List<String> values = TopologyFile.likeVars(name, text, files);
         derived = derive(values);

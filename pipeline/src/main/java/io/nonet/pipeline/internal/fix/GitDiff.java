@@ -18,7 +18,7 @@ final class GitDiff {
     private static final int CONTEXT = 3;
 
     private final Path folder;
-    /** A character for each byte: the files may have different encodings. */
+    /** It has a character for each byte, so that the diff has exactly the bytes of the files. */
     private final StringBuilder diff = new StringBuilder();
 
     /**

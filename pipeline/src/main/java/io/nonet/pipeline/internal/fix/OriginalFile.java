@@ -8,10 +8,10 @@ import io.nonet.observe.FileErrors;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.internal.Utf8;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.Charset;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,25 +20,19 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** A user's job file as it was on the disk when the trial began. */
 final class OriginalFile {
-    /** Those of {@code TextDecoder} that {@code git apply} takes. */
-    private static final List<Charset> CHARSETS = List.of(UTF_8, Charset.forName("windows-1252"));
-
     private final JobFile job;
     private final Path path;
     private final byte[] bytes;
-    private final Charset charset;
     private final String byteOrderMark;
 
-    private OriginalFile(JobFile job, Path path, byte[] bytes, Charset charset, String byteOrderMark) {
+    private OriginalFile(JobFile job, Path path, byte[] bytes, String byteOrderMark) {
         this.job = job;
         this.path = path;
         this.bytes = bytes;
-        this.charset = charset;
         this.byteOrderMark = byteOrderMark;
     }
 
@@ -56,14 +50,12 @@ final class OriginalFile {
         try {
             Path path = given.get().toRealPath();
             byte[] bytes = Files.readAllBytes(path);
-            for (Charset charset : CHARSETS) {
-                for (String mark : List.of("", "\uFEFF")) {
-                    if (Arrays.equals(bytes, (mark + job.hcl()).getBytes(charset))) {
-                        return new OriginalFile(job, path, bytes, charset, mark);
-                    }
-                }
+            String text = Utf8.decode(bytes);
+            if (!Utf8.withoutMark(text).equals(job.hcl())) {
+                throw new NotEditableException("The file has changed since Nonet read it. Try again.");
             }
-            throw new NotEditableException("The file is not in UTF-8. Save it in that encoding.");
+            return new OriginalFile(
+                    job, path, bytes, text.startsWith(Utf8.BYTE_ORDER_MARK) ? Utf8.BYTE_ORDER_MARK : "");
         } catch (IOException e) {
             throw new WrongFileException("Cannot read " + job.name() + ": " + FileErrors.reason(e), e);
         }
@@ -76,7 +68,7 @@ final class OriginalFile {
 
     /** The bytes that it would have with this text. */
     byte[] encode(String text) {
-        return (byteOrderMark + text).getBytes(charset);
+        return (byteOrderMark + text).getBytes(UTF_8);
     }
 
     /** @throws JobFileException if {@link #replace} would not be allowed */

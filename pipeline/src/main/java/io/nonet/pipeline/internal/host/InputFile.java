@@ -1,9 +1,8 @@
 package io.nonet.pipeline.internal.host;
 
 import io.nonet.observe.FileErrors;
-import io.nonet.topology.file.TextDecoder;
+import io.nonet.topology.internal.Utf8;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,17 +22,20 @@ public final class InputFile {
         }
     }
 
-    /** The text of a file. Throws a {@link WrongFileException} if it cannot be read as text. */
+    /** The text of a file. Throws a {@link WrongFileException} if it cannot be read as UTF-8. */
     public static String text(Path file) {
+        return Utf8.withoutMark(asSaved(file));
+    }
+
+    /** The text with its byte order mark, for a file that an agent gets. */
+    public static String asSaved(Path file) {
         try {
             if (Files.size(file) > LARGEST) {
                 throw new WrongFileException(file + ": expected at most 8 MB, found more");
             }
-            return TextDecoder.decode(Files.readAllBytes(file));
+            return Utf8.decode(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
             throw new WrongFileException("There is no file " + file + ".", e);
-        } catch (CharacterCodingException e) {
-            throw new WrongFileException("The file " + file + " is not a text file.", e);
         } catch (IOException e) {
             throw new WrongFileException("Cannot read " + file + ": " + FileErrors.reason(e), e);
         }

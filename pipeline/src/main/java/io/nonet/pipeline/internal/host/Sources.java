@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.host;
 
-import io.nonet.topology.file.TextDecoder;
+import io.nonet.topology.internal.Utf8;
 import io.nonet.trial.internal.git.Git;
 import java.io.File;
 import java.io.IOException;
@@ -64,7 +64,7 @@ public final class Sources {
                 .toList();
     }
 
-    /** The first megabyte of a file; empty if it is binary or cannot be read. */
+    /** The first megabyte of a file, for a search; empty if it cannot be read. */
     public static String text(Path file) {
         return text(file, LARGEST);
     }
@@ -74,7 +74,7 @@ public final class Sources {
             return "";
         }
         try (InputStream stream = Files.newInputStream(file)) {
-            return TextDecoder.decode(stream.readNBytes(bytes));
+            return Utf8.forSearch(stream.readNBytes(bytes));
         } catch (IOException e) {
             return "";
         }

@@ -5,6 +5,7 @@ import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.Utf8;
 import io.nonet.trial.internal.git.Git;
 import io.nonet.trial.internal.git.Git.Answer;
 import java.nio.file.Files;
@@ -222,7 +223,7 @@ public final class Changes {
             return Optional.empty();
         }
         Answer old = git.run("cat-file", "blob", base + ":" + git.folder().relativize(file));
-        return Optional.of(old.output().replaceFirst("^\\uFEFF", "")).filter(any -> old.hasSucceeded());
+        return Optional.of(Utf8.withoutMark(old.output())).filter(any -> old.hasSucceeded());
     }
 
     /** The lines of a file that were changed, or that follow removed ones. White space and comments do not count, nor does a new file. */

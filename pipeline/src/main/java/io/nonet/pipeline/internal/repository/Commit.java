@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.topology.internal.Utf8;
 import io.nonet.trial.internal.git.Git;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -20,8 +21,8 @@ record Commit(Git git, String parent, Set<Path> files, Set<Path> added) {
 
     /** Empty if there was no such file. */
     String textBefore(Path file) {
-        return git.run("cat-file", "blob", parent + ":" + git.folder().relativize(file))
-                .output()
-                .replaceFirst("^\\uFEFF", "");
+        return Utf8.withoutMark(
+                git.run("cat-file", "blob", parent + ":" + git.folder().relativize(file))
+                        .output());
     }
 }

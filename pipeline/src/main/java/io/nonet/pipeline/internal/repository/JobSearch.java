@@ -92,7 +92,7 @@ public final class JobSearch {
         return String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
     }
 
-    /** Whether a file {@linkplain #looksLikeJob looks like a job}. One that is binary or cannot be read counts as empty. */
+    /** Whether a file {@linkplain #looksLikeJob looks like a job}. One that cannot be read counts as empty. */
     public static boolean isJobFile(Path file, boolean withTemplates) {
         String name = name(file);
         return Files.isRegularFile(file)

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.scenarios.workload.JobFileException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobPathsTest {
     @TempDir
@@ -28,6 +31,16 @@ class JobPathsTest {
         assertThat(JobPaths.expand(folder, List.of(Path.of("c.json"), Path.of("."))))
                 .map(file -> folder.relativize(file).toString())
                 .containsExactly("c.json", "a.hcl", "b.nomad.hcl");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "ISO-8859-1"})
+    void findsAJobInAnotherEncodingSoThatItIsRefused(Charset charset) throws IOException {
+        Path job = Files.writeString(folder.resolve("a.hcl"), "# Köln\njob \"a\" {}", charset);
+        Files.writeString(folder.resolve("other.json"), "{\"city\": \"Köln\"}", charset);
+
+        assertThat(JobPaths.search(folder, List.of(Path.of(".")))).containsExactly(job);
+        assertThatThrownBy(() -> JobPaths.read(job, "a.hcl")).hasMessageContainingAll("a.hcl: ", "as UTF-8");
     }
 
     @Test

@@ -14,7 +14,7 @@ import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,12 +130,17 @@ class JobsFileTest {
     void readsAFileAsWindowsSavesIt() throws IOException {
         repository.write("nonet.yaml", WHOLE);
         List<JobEntry> usual = repository.all().jobs();
-        Files.writeString(
-                repository.folder.resolve("nonet.yaml"),
-                "\ufeff" + WHOLE.replace("\n", "\r\n"),
-                StandardCharsets.UTF_16LE);
+        Files.writeString(repository.folder.resolve("nonet.yaml"), "\ufeff" + WHOLE.replace("\n", "\r\n"));
 
         assertThat(repository.all().jobs()).isEqualTo(usual);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16, it is in UTF-16", "UTF-16LE, it is in UTF-16", "ISO-8859-1, line 1 is not in UTF-8"})
+    void refusesAnotherEncoding(Charset charset, String cause) throws IOException {
+        Files.writeString(repository.folder.resolve("nonet.yaml"), "# Köln\n" + WHOLE, charset);
+
+        assertThatThrownBy(repository::all).hasMessageContaining("nonet.yaml: " + cause);
     }
 
     @Test

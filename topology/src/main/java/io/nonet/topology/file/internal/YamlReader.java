@@ -16,8 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -46,11 +44,6 @@ public final class YamlReader {
     private static final String TOPOLOGY = "topology";
     private static final int LONGEST_TEXT = 1_000_000;
 
-    /** A value in quotes, as group 1; or white space that is no indentation: it follows something, or ends its line. */
-    private static final Pattern QUOTED_OR_SEPARATION = Pattern.compile(
-            "(?<![^\\s\\[{,])(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+')|(?<=\\S)[ \\t]++|^[ \\t]++(?=#|$)",
-            Pattern.MULTILINE);
-
     private static final String YAML = "YAML";
     /** The texts that mean null in YAML. */
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
@@ -76,30 +69,8 @@ public final class YamlReader {
         }
         requirePrintable(text);
         events = new Aliases(
-                parse(text.contains("\t") && !parses(text) ? withoutSeparatingTabs(text) : text)
-                        .iterator(),
+                new Parse(LoadSettings.builder().build()).parseString(text).iterator(),
                 (at, broken) -> wrong(at.getStartMark(), broken));
-    }
-
-    private static Iterable<Event> parse(String text) {
-        return new Parse(LoadSettings.builder().build()).parseString(text);
-    }
-
-    private static boolean parses(String text) {
-        try {
-            parse(text).forEach(event -> {});
-            return true;
-        } catch (YamlEngineException e) {
-            return false;
-        }
-    }
-
-    /** YAML allows tabs wherever spaces separate, but the parser takes them all for indentation. Lines and columns stay as they are. */
-    private static String withoutSeparatingTabs(String text) {
-        return QUOTED_OR_SEPARATION
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null ? found.group().replace('\t', ' ') : found.group()));
     }
 
     /** Reads the whole text, which is one value. */
@@ -378,8 +349,9 @@ public final class YamlReader {
                 // The parser notices this only in the next line.
                 throw wrong(e.getContextMark(), YAML, "a key, a colon and a space", "no colon or no space after it");
             }
-            throw wrong(
-                    e.getProblemMark().or(e::getContextMark), YAML, "correct syntax", "an error: " + e.getProblem());
+            // The parser's own words call each tab an indentation.
+            String problem = String.valueOf(e.getProblem()).replaceFirst(".*\\(TAB\\).*", "a tab; write a space instead");
+            throw wrong(e.getProblemMark().or(e::getContextMark), YAML, "correct syntax", "an error: " + problem);
         } catch (YamlEngineException e) {
             throw wrong(Optional.empty(), YAML, "correct syntax", "an error: " + e.getMessage());
         }

@@ -6,6 +6,7 @@ import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.AgentText.Use;
 import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.Remarks;
+import io.nonet.topology.internal.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,6 +55,12 @@ public final class AgentTexts {
                 && !path.matches("(?is).*\\.(pem|key|crt|p12)");
     }
 
+    /** Whether a file of this name may change what agents get, so that it must not be skipped if it is in another encoding. */
+    public static boolean mustBeText(String path) {
+        return path.matches("(?is).*(\\.(hcl|json|ya?ml|tf|tfvars|sh|ini|env|j2|t\\w*pl)|/(hosts|all))")
+                && !OF_SAMPLES.matcher(path).matches();
+    }
+
     /**
      * All of a folder. It notes what it skips, assumes or has to ask.
      *
@@ -77,6 +84,7 @@ public final class AgentTexts {
         }
         Map<String, String> all = Map.copyOf(real);
         real.keySet().removeIf(path -> !isWorthReading(path));
+        real.replaceAll((path, text) -> Utf8.withoutMark(text));
         Folder folder = new Folder(real);
         List<AgentText> texts = new AgentTexts(folder, new GivenValues(values), remarks).all();
         remarks.keep(all, folder.included);
