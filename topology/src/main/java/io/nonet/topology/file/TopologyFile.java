@@ -46,8 +46,8 @@ public final class TopologyFile {
      * Reads a topology that refers to no configuration files.
      *
      * @param fileName the file's name, used in messages only
-     * @param yaml the whole file; one mapping, without tags, anchors and aliases
-     * @throws TopologyFileException for the first error, from the top: the text is empty, not YAML or not a topology, or its
+     * @param yaml the whole file; one mapping, without tags
+     * @throws TopologyFileException for the first error of syntax, or else the first from the top: the text is empty, not YAML or not a topology, or its
      *     values do not fit together
      */
     public static Topology parse(String fileName, String yaml) {

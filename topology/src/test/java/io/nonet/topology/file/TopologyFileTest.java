@@ -170,7 +170,7 @@ class TopologyFileTest {
                 "staging                       | 1:1  | topology: expected a mapping of keys to values, found staging",
                 "---                           | 1:4  | topology: expected a mapping of keys to values, found nothing",
                 // more than a topology needs
-                "name: *a                      | 1:7  | YAML: expected an alias of a value that has ended before it, found none with the anchor a",
+                "name: *a                      | 1:7  | YAML: expected correct syntax, found an error: found undefined alias a",
                 "nomad-clients: !!int \"3\"    | 1:16 | YAML: expected values without tags, found the tag tag:yaml.org,2002:int",
                 "!x {}                         | 1:1  | YAML: expected values without tags, found the tag !x"
             })
@@ -320,7 +320,7 @@ class TopologyFileTest {
 
     @Test
     void reportsTheFirstOfSeveralErrors() {
-        assertThatThrownBy(() -> parse("name: x\nnomad-servers: 2\nconsul-servers: 2\nname: [\n"))
+        assertThatThrownBy(() -> parse("name: x\nnomad-servers: 2\nconsul-servers: 2\nname: []\n"))
                 .hasMessageStartingWith("staging.yaml:2:16: nomad-servers: ");
     }
 

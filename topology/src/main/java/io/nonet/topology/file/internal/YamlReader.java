@@ -18,40 +18,50 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.MappingEndEvent;
-import org.snakeyaml.engine.v2.events.MappingStartEvent;
-import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
-import org.snakeyaml.engine.v2.events.SequenceEndEvent;
-import org.snakeyaml.engine.v2.events.SequenceStartEvent;
-import org.snakeyaml.engine.v2.events.StreamEndEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
  * Reads one YAML mapping strictly, from top to bottom, and gives each error its position.
  *
- * <p>It reads the parser's events without building a document, so that an error ends the reading. It follows aliases and merge keys.
+ * <p>It follows aliases and merge keys, within limits, since a short text can expand without end.
  * It passes over keys at the top that begin with {@code x-}, which only hold anchors.
  */
 public final class YamlReader {
     private static final String TOPOLOGY = "topology";
     private static final int LONGEST_TEXT = 1_000_000;
+    private static final int MOST_IN_ALIASES = 4_000_000;
+    private static final int DEEPEST = 50;
+
+    /** The parser's own limit of 50 aliases is too low for a file of many jobs. */
+    private static final LoadSettings SETTINGS =
+            LoadSettings.builder().setMaxAliasesForCollections(LONGEST_TEXT).build();
 
     private static final String YAML = "YAML";
     /** The texts that mean null in YAML. */
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
     private final Errors errors;
-    private final Aliases events;
-    /** The first event of each key's value, for errors that are found only later. */
-    private final Map<String, Event> values = new HashMap<>();
+    private final String text;
+    /** Each key's value, for errors that are found only later. */
+    private final Map<String, Node> values = new HashMap<>();
+
+    /** The characters that were read. Those of an anchor count again for each alias. */
+    private long characters;
 
     /** The line of the key, or of the entry of a list, whose value is read next. */
     private int line = 1;
@@ -63,31 +73,20 @@ public final class YamlReader {
 
     public YamlReader(String text, Errors errors) {
         this.errors = errors;
+        this.text = text;
         if (text.length() > LONGEST_TEXT) {
             throw wrong(
                     Optional.empty(), YAML, "at most " + LONGEST_TEXT + " characters", String.valueOf(text.length()));
         }
         requirePrintable(text);
-        events = new Aliases(
-                new Parse(LoadSettings.builder().build()).parseString(text).iterator(),
-                (at, broken) -> wrong(at.getStartMark(), broken));
     }
 
     /** Reads the whole text, which is one value. */
     public void document(Value whole) {
-        next(); // the start of the stream
-        Event document = next();
-        if (document instanceof StreamEndEvent) {
-            throw wrong(document, TOPOLOGY, "at least one key, such as name: nonet", "an empty file");
-        }
-        Event top = next();
+        Node top = parse().orElseThrow(() ->
+                wrong(Optional.empty(), TOPOLOGY, "at least one key, such as name: nonet", "an empty file"));
         values.put(TOPOLOGY, top);
         whole.read(TOPOLOGY, top);
-        next(); // the end of the document
-        Event end = next();
-        if (!(end instanceof StreamEndEvent)) {
-            throw wrong(end, TOPOLOGY, "one document", "the start of another one");
-        }
     }
 
     /** The keys that were read, each with its parents. */
@@ -99,18 +98,18 @@ public final class YamlReader {
     public RuntimeException located(TopologyException e) {
         return wrong(
                 Optional.ofNullable(values.getOrDefault(e.rule(), values.get(TOPOLOGY)))
-                        .flatMap(Event::getStartMark),
+                        .flatMap(Node::getStartMark),
                 e);
     }
 
     /** Reads the value of one key. */
     public interface Value {
         /**
-         * Reads the value that begins with this event. The key includes its parents, such as {@code versions.consul}.
+         * Reads the value. The key includes its parents, such as {@code versions.consul}.
          *
          * @throws TopologyException if the value is refused; the caller adds the position
          */
-        void read(String key, Event value);
+        void read(String key, Node value);
     }
 
     /** A mapping of known keys, each at most once. */
@@ -134,72 +133,80 @@ public final class YamlReader {
      */
     public Value entries(String expected, Function<String, Value> readers) {
         return (path, value) -> {
-            if (!(value instanceof MappingStartEvent)) {
+            if (!(value instanceof MappingNode mapping)) {
                 throw wrong(value, path, expected, describe(value));
             }
-            readEntries(path, readers, new HashSet<>());
+            readEntries(path, mapping, readers, new HashSet<>(), 0);
         };
     }
 
-    /** @param taken the keys that have a value already. A mapping's own come before merged ones, and earlier merges before later ones */
-    private void readEntries(String path, Function<String, Value> readers, Set<String> taken) {
-        Map<String, Event> seen = new HashMap<>();
-        List<Integer> merged = new ArrayList<>();
+    /**
+     * @param taken the keys that have a value already. A mapping's own come before merged ones, and earlier merges before later ones
+     * @param merges the number of merges that have led to this mapping
+     */
+    private void readEntries(
+            String path, MappingNode mapping, Function<String, Value> readers, Set<String> taken, int merges) {
+        if (merges > DEEPEST) {
+            throw wrong(mapping, YAML, "merges that are nested at most " + DEEPEST + " deep", "more");
+        }
+        Map<String, Node> seen = new HashMap<>();
+        List<MappingNode> merged = new ArrayList<>();
         Value merge = (key, value) -> {
-            if (!(value instanceof MappingStartEvent)) {
+            if (!(value instanceof MappingNode other)) {
                 throw wrong(value, key, "a mapping to merge", describe(value));
             }
-            merged.add(events.position());
-            anything().read(key, value);
+            merged.add(other);
         };
-        for (Event next = next(); !(next instanceof MappingEndEvent); next = next()) {
-            String key = next instanceof ScalarEvent scalar ? scalar.getValue() : "";
+        for (NodeTuple entry : mapping.getValue()) {
+            Node next = entry.getKeyNode();
+            count(next);
+            String key = next instanceof ScalarNode scalar ? scalar.getValue() : "";
             String name = path.equals(TOPOLOGY) ? key : path + "." + key;
-            Event first = seen.putIfAbsent(key, next);
+            Node first = seen.putIfAbsent(key, next);
             if (first != null) {
                 throw wrong(
                         next, path, "each key once", key + " again (first in line " + line(first.getStartMark()) + ")");
             }
             if (key.equals("<<")) {
-                oneOrList(merge, merge).read(name, next());
-            } else if (!taken.add(key) || name.startsWith("x-")) {
-                anything().read(name, next());
-            } else {
+                oneOrList(merge, merge).read(name, entry.getValueNode());
+            } else if (taken.add(key) && !name.startsWith("x-")) {
                 Value reader;
                 try {
                     reader = readers.apply(key);
                 } catch (TopologyException e) {
                     throw wrong(next, path, e.expected(), describe(next) + e.found());
                 }
-                if (!(next instanceof ScalarEvent)) {
+                if (!(next instanceof ScalarNode)) {
                     throw wrong(next, path, "a name as the key", describe(next));
                 }
-                Event start = next();
-                values.put(name, start);
+                values.put(name, entry.getValueNode());
                 line = line(next.getStartMark());
-                read(reader, name, start);
+                read(reader, name, entry.getValueNode());
             }
         }
-        int end = events.position();
-        for (int start : merged) {
-            events.seek(start);
-            readEntries(path, readers, taken);
-        }
-        events.seek(end);
+        merged.forEach(other -> readEntries(path, other, readers, taken, merges + 1));
     }
 
-    private void read(Value reader, String key, Event start) {
+    private void read(Value reader, String key, Node value) {
+        count(value);
         try {
-            reader.read(key, start);
+            reader.read(key, value);
         } catch (TopologyException e) {
-            throw wrong(start.getStartMark(), e.about(key));
+            throw wrong(value.getStartMark(), e.about(key));
+        }
+    }
+
+    private void count(Node node) {
+        characters += 1 + (node instanceof ScalarNode scalar ? scalar.getValue().length() : 0);
+        if (characters > text.length() + MOST_IN_ALIASES) {
+            throw wrong(node, YAML, "aliases that stand for at most " + MOST_IN_ALIASES + " characters", "more");
         }
     }
 
     /** True or false, without quotes. */
     public Value truth(Consumer<Boolean> consumer) {
         return (key, value) -> {
-            if (!(value instanceof ScalarEvent scalar)
+            if (!(value instanceof ScalarNode scalar)
                     || !scalar.isPlain()
                     || !scalar.getValue().matches("(?i)true|false")) {
                 throw wrong(value, key, "true or false", describe(value));
@@ -216,7 +223,7 @@ public final class YamlReader {
     /** A value that may be left out after its key. */
     public Value orNothing(Value given, Runnable otherwise) {
         return (key, value) -> {
-            if (value instanceof ScalarEvent scalar && scalar.isPlain() && NULLS.contains(scalar.getValue())) {
+            if (value instanceof ScalarNode scalar && scalar.isPlain() && NULLS.contains(scalar.getValue())) {
                 otherwise.run();
             } else {
                 given.read(key, value);
@@ -226,12 +233,7 @@ public final class YamlReader {
 
     /** A value that another reader of the same text is for. */
     public Value anything() {
-        return (key, value) -> {
-            for (int depth = value instanceof CollectionStartEvent ? 1 : 0; depth > 0; ) {
-                Event next = next();
-                depth += next instanceof CollectionStartEvent ? 1 : next instanceof CollectionEndEvent ? -1 : 0;
-            }
-        };
+        return (key, value) -> {};
     }
 
     /** A value whose reader is made each time, for the line of its key or of its entry in a list. */
@@ -248,13 +250,13 @@ public final class YamlReader {
     }
 
     public Value oneOrMapping(Value one, Value mapping) {
-        return (path, value) -> (value instanceof MappingStartEvent ? mapping : one).read(path, value);
+        return (path, value) -> (value instanceof MappingNode ? mapping : one).read(path, value);
     }
 
     /** Text, quoted or not. */
     public Value text(Consumer<String> consumer) {
         return (key, value) -> {
-            if (!(value instanceof ScalarEvent scalar) || (scalar.isPlain() && NULLS.contains(scalar.getValue()))) {
+            if (!(value instanceof ScalarNode scalar) || (scalar.isPlain() && NULLS.contains(scalar.getValue()))) {
                 throw wrong(value, key, "text", describe(value));
             }
             consumer.accept(scalar.getValue());
@@ -264,7 +266,7 @@ public final class YamlReader {
     /** A decimal whole number without quotes. */
     public Value number(IntConsumer consumer) {
         return (key, value) -> {
-            if (!(value instanceof ScalarEvent scalar)
+            if (!(value instanceof ScalarNode scalar)
                     || !scalar.isPlain()
                     || !scalar.getValue().matches("-?(0|[1-9][0-9]*)")) {
                 throw wrong(value, key, "a whole number", describe(value));
@@ -283,7 +285,7 @@ public final class YamlReader {
 
     public Value oneOrList(Value one, Value entry) {
         return (path, value) -> {
-            if (value instanceof SequenceStartEvent) {
+            if (value instanceof SequenceNode) {
                 list(path, value, "a list", entry);
             } else {
                 one.read(path, value);
@@ -312,7 +314,7 @@ public final class YamlReader {
         return (path, value) -> {
             Set<Driver> listed = EnumSet.noneOf(Driver.class);
             list(path, value, "a list of " + names, (key, entry) -> {
-                Driver driver = entry instanceof ScalarEvent scalar ? known.get(scalar.getValue()) : null;
+                Driver driver = entry instanceof ScalarNode scalar ? known.get(scalar.getValue()) : null;
                 if (driver == null) {
                     throw wrong(entry, key, "one of " + names, describe(entry));
                 }
@@ -325,45 +327,54 @@ public final class YamlReader {
     }
 
     /** Reads each entry of a list; their keys are such as {@code drivers[0]}. */
-    private void list(String path, Event value, String expected, Value entry) {
-        if (!(value instanceof SequenceStartEvent)) {
+    private void list(String path, Node value, String expected, Value entry) {
+        if (!(value instanceof SequenceNode sequence)) {
             throw wrong(value, path, expected, describe(value));
         }
         int index = 0;
-        for (Event next = next(); !(next instanceof SequenceEndEvent); next = next()) {
+        for (Node next : sequence.getValue()) {
             line = line(next.getStartMark());
             read(entry, path + "[" + index++ + "]", next);
         }
     }
 
-    /** The next event. Refuses tags, because no key of a topology needs them. */
-    private Event next() {
+    /** Empty if the text has no document. */
+    private Optional<Node> parse() {
         try {
-            Event event = events.next();
-            if (event instanceof NodeEvent node) {
-                requirePlain(node);
-            }
-            return event;
+            requireOnePlainDocument();
+            return new Compose(SETTINGS).composeString(text);
         } catch (MarkedYamlEngineException e) {
             if (String.valueOf(e.getProblem()).contains("could not find expected ':'")) {
                 // The parser notices this only in the next line.
                 throw wrong(e.getContextMark(), YAML, "a key, a colon and a space", "no colon or no space after it");
             }
             // The parser's own words call each tab an indentation.
-            String problem = String.valueOf(e.getProblem()).replaceFirst(".*\\(TAB\\).*", "a tab; write a space instead");
+            String problem =
+                    String.valueOf(e.getProblem()).replaceFirst(".*\\(TAB\\).*", "a tab; write a space instead");
             throw wrong(e.getProblemMark().or(e::getContextMark), YAML, "correct syntax", "an error: " + problem);
         } catch (YamlEngineException e) {
             throw wrong(Optional.empty(), YAML, "correct syntax", "an error: " + e.getMessage());
         }
     }
 
-    private void requirePlain(NodeEvent node) {
-
-        Optional<String> tag = node instanceof ScalarEvent scalar
-                ? scalar.getTag()
-                : node instanceof CollectionStartEvent collection ? collection.getTag() : Optional.empty();
-        if (tag.isPresent()) {
-            throw wrong(node, YAML, "values without tags", "the tag " + tag.get());
+    /** Refuses tags, because no key needs them, and deep nesting, with which the parser of nodes would overflow its stack. */
+    private void requireOnePlainDocument() {
+        int depth = 0;
+        int documents = 0;
+        for (Event event : new Parse(SETTINGS).parseString(text)) {
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (depth > DEEPEST) {
+                throw wrong(event.getStartMark(), YAML, "values that are nested at most " + DEEPEST + " deep", "more");
+            }
+            if (event instanceof DocumentStartEvent && ++documents > 1) {
+                throw wrong(event.getStartMark(), TOPOLOGY, "one document", "the start of another one");
+            }
+            Optional<String> tag = event instanceof ScalarEvent scalar
+                    ? scalar.getTag()
+                    : event instanceof CollectionStartEvent collection ? collection.getTag() : Optional.empty();
+            if (tag.isPresent()) {
+                throw wrong(event.getStartMark(), YAML, "values without tags", "the tag " + tag.get());
+            }
         }
     }
 
@@ -379,7 +390,7 @@ public final class YamlReader {
         });
     }
 
-    private RuntimeException wrong(Event at, String key, String expected, String found) {
+    private RuntimeException wrong(Node at, String key, String expected, String found) {
         return wrong(at.getStartMark(), key, expected, found);
     }
 
@@ -395,14 +406,14 @@ public final class YamlReader {
         return at.map(Mark::getLine).orElse(0) + 1;
     }
 
-    private static String describe(Event event) {
-        if (event instanceof MappingStartEvent) {
+    private static String describe(Node node) {
+        if (node instanceof MappingNode) {
             return "a mapping";
         }
-        if (event instanceof SequenceStartEvent) {
+        if (node instanceof SequenceNode) {
             return "a list";
         }
-        if (event instanceof ScalarEvent scalar) {
+        if (node instanceof ScalarNode scalar) {
             return !scalar.isPlain()
                     ? "\"" + scalar.getValue() + "\" in quotes"
                     : scalar.getValue().isEmpty()

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class AliasesTest {
+class YamlReaderTest {
     @Test
     void ownKeysComeBeforeMergedOnesAndEarlierMergesBeforeLater() {
         Random random = new Random(1);
@@ -54,19 +54,27 @@ class AliasesTest {
         assertThat(read("x-all: [&one 1, &both {a: *one }]\nm: *both")).isEqualTo(Map.of("m", Map.of("a", "1")));
     }
 
+    @Test
+    void takesAnAliasForEachOfManyJobs() {
+        String jobs =
+                IntStream.range(0, 2000).mapToObj(i -> "m" + i + ": *all\n").collect(Collectors.joining());
+
+        assertThat(read("x-all: &all {a: 1}\n" + jobs)).hasSize(2000).containsEntry("m1999", Map.of("a", "1"));
+    }
+
     static Stream<String> endless() {
         return Stream.of(
                 "m: &m {<<: *m }",
                 "m: {<<: text}",
                 "x-deep: " + "[".repeat(100_000),
-                chain("[*a%2$d , *a%2$d , *a%2$d ]", 40),
+                chain("{<<: [*a%2$d , *a%2$d , *a%2$d ]}", 40),
                 chain("{<<: *a%2$d }", 5000));
     }
 
     private static String chain(String link, int length) {
         return IntStream.range(1, length)
                 .mapToObj(i -> ("x-%1$d: &a%1$d " + link).formatted(i, i - 1))
-                .collect(Collectors.joining("\n", "x-0: &a0 {}\n", ""));
+                .collect(Collectors.joining("\n", "x-0: &a0 {}\n", "\nm: *a" + (length - 1)));
     }
 
     @ParameterizedTest(name = "{index}")
