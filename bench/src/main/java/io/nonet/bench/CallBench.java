@@ -9,6 +9,8 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
@@ -189,7 +191,7 @@ final class CallBench {
             NodeSpec client = spareClient(cluster);
             Callable<Boolean> answers = () -> cluster.consul(client).agent().self() != null
                     && cluster.nomad(client).agent().self() != null;
-            run("one command on a node", () -> cluster.machine(client).exec(READY_AGAIN, List.of("true")));
+            run("one command on a node", () -> Machine.of(cluster, client).exec(READY_AGAIN, List.of("true")));
             run("leaders", () -> cluster.leaders().consul());
             run("isHealthy", () -> assertThat(cluster).isHealthy());
             run("isolate: close", time("isolate", () -> chaos.isolate(client))::close);
@@ -200,7 +202,7 @@ final class CallBench {
                             ::close);
             run("kill: close", time("kill", () -> chaos.kill(client, Agent.CONSUL))::close, answers);
             run("powerOff: close", time("powerOff", () -> chaos.powerOff(client))::close, answers);
-            cluster.readiness().recover(READY_AGAIN);
+            Readiness.of(cluster).recover(READY_AGAIN);
             NodeSpec leader = cluster.leaders().nomad();
             Injection killed = chaos.kill(leader, Agent.NOMAD);
             run("awaitNomadOtherThan", () -> cluster.leaders().awaitNomadOtherThan(leader), () -> !cluster.leaders()

@@ -15,6 +15,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.JobSource;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -235,7 +236,7 @@ final class EditBench {
     /** With placeholders for the variables and files that it lacks. */
     private Parsed parse(JobFile file, String text) {
         List<JobSpec> specs = new ArrayList<>();
-        JobFile copy = new JobFile(file.name(), text, file.path(), Map.of(), List.of(), file.needs());
+        JobFile copy = JobSource.withText(file, text);
         AdaptedJob adapted = AdaptedJob.of(copy, filled -> {
             Path folder = requireNonNull(file.path().orElseThrow().getParent());
             try {

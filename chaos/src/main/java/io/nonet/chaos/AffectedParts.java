@@ -15,7 +15,7 @@ final class AffectedParts {
     private AffectedParts() {}
 
     static Affected of(Fault fault) {
-        Optional<LinkFault> links = Chaos.linksOf(fault);
+        Optional<LinkFault> links = FaultInjector.linksOf(fault);
         if (links.isPresent()) {
             return traffic(links.get());
         }

@@ -42,7 +42,7 @@ public record ClockFault(String node, Duration offset) implements NodeFault {
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
+    public Mechanism mechanism(FaultInjector injector) {
         throw unsupported();
     }
 

@@ -88,15 +88,15 @@ public record CpuStarvationFault(String node, Agent agent) implements AgentFault
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new StopAndContinue(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new StopAndContinue(injector);
     }
 
     private final class StopAndContinue extends NodeMechanism {
         private volatile String lastSeen = "not seen yet";
 
-        StopAndContinue(Chaos chaos) {
-            super(chaos, CpuStarvationFault.this);
+        StopAndContinue(FaultInjector injector) {
+            super(injector, CpuStarvationFault.this);
         }
 
         @Override

@@ -90,8 +90,8 @@ public record DiskFault(String node, Service service, Failure failure) implement
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new Trace(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new Trace(injector);
     }
 
     /** Traces the agent with {@code /usr/local/lib/nonet/disk-fault} of the machine image, which makes its writes fail. */
@@ -101,10 +101,11 @@ public record DiskFault(String node, Service service, Failure failure) implement
         private final String readTracer =
                 "grep TracerPid /proc/$(cat /etc/service/" + service.label() + "/supervise/pid)/status";
 
-        private final AgentSystem system = service == Service.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
+        private final AgentSystem system =
+                service == Service.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster);
 
-        Trace(Chaos chaos) {
-            super(chaos, DiskFault.this);
+        Trace(FaultInjector injector) {
+            super(injector, DiskFault.this);
         }
 
         @Override

@@ -127,7 +127,7 @@ public sealed interface Fault permits NetworkFault, NodeFault, ServiceFault, Tas
      * @throws UnsupportedFaultException if no cluster supports this fault
      * @throws io.nonet.topology.TopologyException if the cluster has no node of this name; the message lists the nodes
      */
-    Mechanism mechanism(Chaos chaos);
+    Mechanism mechanism(FaultInjector injector);
 
     /**
      * The parts of a cluster that a fault affects. {@link io.nonet.chaos.schedule.Overlaps} compares them to decide whether two faults can

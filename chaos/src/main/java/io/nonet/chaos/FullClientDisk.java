@@ -43,13 +43,13 @@ public record FullClientDisk(String node) implements AgentFault {
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new Filler(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new Filler(injector);
     }
 
     private final class Filler extends NodeMechanism {
-        Filler(Chaos chaos) {
-            super(chaos, FullClientDisk.this);
+        Filler(FaultInjector injector) {
+            super(injector, FullClientDisk.this);
         }
 
         @Override

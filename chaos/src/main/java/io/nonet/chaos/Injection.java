@@ -5,9 +5,12 @@ import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 import io.nonet.chaos.internal.FaultJson;
 import io.nonet.chaos.link.LinkException;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.ClusterClients;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
@@ -31,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class Injection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Injection.class);
 
-    final Chaos chaos;
+    final FaultInjector injector;
     private final ActiveFault active;
     final Mechanism mechanism;
     private final long orderedAt;
@@ -39,8 +42,8 @@ public final class Injection implements AutoCloseable {
     private volatile boolean wasAwaited;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    Injection(Chaos chaos, ActiveFault active, Mechanism mechanism, long orderedAt) {
-        this.chaos = chaos;
+    Injection(FaultInjector injector, ActiveFault active, Mechanism mechanism, long orderedAt) {
+        this.injector = injector;
         this.active = active;
         this.mechanism = mechanism;
         this.orderedAt = orderedAt;
@@ -62,7 +65,7 @@ public final class Injection implements AutoCloseable {
 
     /** Whether the cluster still lists this fault: nobody has healed it, in any process. */
     public boolean isActive() {
-        return chaos.journal.find(active).isPresent();
+        return injector.journal.find(active).isPresent();
     }
 
     /**
@@ -73,7 +76,7 @@ public final class Injection implements AutoCloseable {
     public String awaitEffect() {
         try {
             String proof = mechanism.awaitEffect();
-            chaos.journal.saveProof(active, proof);
+            injector.journal.saveProof(active, proof);
             record(FaultStage.PROVED, proof);
             return proof;
         } catch (FaultException e) {
@@ -108,7 +111,7 @@ public final class Injection implements AutoCloseable {
 
     /** Returns how it has ended; empty if the run has that already. */
     private Optional<String> remove() {
-        Optional<ActiveFault> known = chaos.journal.find(active);
+        Optional<ActiveFault> known = injector.journal.find(active);
         if (known.isEmpty()) {
             // Its target may be gone, or have another fault by now.
             isClosed.set(true);
@@ -120,7 +123,7 @@ public final class Injection implements AutoCloseable {
         } catch (LinkException | MachineException | ConditionTimeoutException e) {
             throw new FaultException("Cannot heal " + label() + ": " + e.getMessage(), e);
         }
-        chaos.journal.remove(id());
+        injector.journal.remove(id());
         return Optional.of(
                 lost
                         ? ENDED_EARLY
@@ -142,7 +145,7 @@ public final class Injection implements AutoCloseable {
 
     /** Whether this run has healed it in another way, such as {@link Chaos#healAll}. */
     private boolean isRecordedAsHealed() {
-        return chaos.cluster.timeline().snapshot().fault(label()).stream()
+        return injector.cluster.timeline().snapshot().fault(label()).stream()
                 .anyMatch(seen -> seen.observation().stage() == FaultStage.HEALED);
     }
 
@@ -178,14 +181,14 @@ public final class Injection implements AutoCloseable {
      * @throws io.nonet.cluster.NotReadyException if it is not ready within the limit
      */
     public Duration awaitHealthy(Duration limit) {
-        Timeline timeline = chaos.cluster.timeline();
+        Timeline timeline = injector.cluster.timeline();
         String name = "the cluster is ready again after " + label();
         String checkId = "ready-after-" + id() + "-" + fault().kind();
-        String expected = "within " + chaos.cluster.readiness().withSlack(limit).toSeconds() + " s";
+        String expected =
+                "within " + Readiness.of(injector.cluster).withSlack(limit).toSeconds() + " s";
         long start = timeline.nanos();
         try {
-            chaos.cluster
-                    .readiness()
+            Readiness.of(injector.cluster)
                     .heal(limit)
                     .ifPresent(took -> timeline.record(
                             Observation.Check.of(name, true, expected, "after " + took.toMillis() + " ms")
@@ -213,7 +216,7 @@ public final class Injection implements AutoCloseable {
             return;
         }
         // A server that was away needs some seconds to find its leader.
-        onlyNode().ifPresent(chaos.cluster::askServersOtherThan);
+        onlyNode().ifPresent(ClusterClients.of(injector.cluster)::askServersOtherThan);
         if (!wasAwaited) {
             awaitHealed();
         }
@@ -224,25 +227,25 @@ public final class Injection implements AutoCloseable {
     private Optional<NodeSpec> onlyNode() {
         Predicate<String> isHit = name -> fault() instanceof NodeFault own
                 ? own.node().equals(name)
-                : Chaos.linksOf(fault())
+                : FaultInjector.linksOf(fault())
                         .filter(links -> links.partition().ways().stream()
                                 .allMatch(way ->
                                         way.from().equals(name) || way.to().equals(name)))
                         .isPresent();
-        return chaos.cluster.topology().nodes().stream()
+        return injector.cluster.topology().nodes().stream()
                 .filter(node -> isHit.test(node.name()))
                 .findFirst();
     }
 
     /** An agent that has just started refuses valid tokens until it has found a server. */
     private void awaitTokens(NodeSpec node) {
-        Topology topology = chaos.cluster.topology();
+        Topology topology = injector.cluster.topology();
         if (fault() instanceof NodeFault && topology.acl() && topology.hasConsul()) {
             Waiting.await("Consul on " + node.name() + " accepts tokens")
                     .atMost(Duration.ofMinutes(1)
-                            .plus(chaos.cluster.consulSystem().timers().slack()))
+                            .plus(AgentSystem.consul(injector.cluster).timers().slack()))
                     .ignoreExceptionsInstanceOf(ClientException.class)
-                    .untilAsserted(() -> chaos.cluster.consul(node).agent().self());
+                    .untilAsserted(() -> injector.cluster.consul(node).agent().self());
         }
     }
 
@@ -254,7 +257,7 @@ public final class Injection implements AutoCloseable {
     void record(FaultStage stage, String detail) {
         Optional<Boolean> endedEarly =
                 stage == FaultStage.HEALED ? Optional.of(detail.startsWith(ENDED_EARLY)) : Optional.empty();
-        chaos.cluster
+        injector.cluster
                 .timeline()
                 .record(new Observation.Fault(
                         label(),

@@ -31,7 +31,7 @@ public record Injections(List<Injection> each) implements AutoCloseable {
                 each.stream().filter(injection -> !injection.isHealed()).toList();
         if (!left.isEmpty()) {
             left.get(0)
-                    .chaos
+                    .injector
                     .journal
                     .lockedFor(left.stream().map(Injection::fault).toList(), () -> {
                         forEach(Injection::healUnderLock);
@@ -49,7 +49,7 @@ public record Injections(List<Injection> each) implements AutoCloseable {
     public void close() {
         heal();
         if (!each.isEmpty()
-                && each.get(0).chaos.active().isEmpty()
+                && each.get(0).injector.active().isEmpty()
                 && !Thread.currentThread().isInterrupted()) {
             forEach(Injection::awaitUsable);
         }

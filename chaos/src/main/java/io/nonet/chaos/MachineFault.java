@@ -48,16 +48,16 @@ public record MachineFault(String node) implements NodeFault {
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new PowerCut(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new PowerCut(injector);
     }
 
     private final class PowerCut extends NodeMechanism {
-        private final Chaos chaos;
+        private final FaultInjector injector;
 
-        PowerCut(Chaos chaos) {
-            super(chaos, MachineFault.this, LIMIT);
-            this.chaos = chaos;
+        PowerCut(FaultInjector injector) {
+            super(injector, MachineFault.this, LIMIT);
+            this.injector = injector;
         }
 
         @Override
@@ -76,17 +76,17 @@ public record MachineFault(String node) implements NodeFault {
 
         @Override
         void inject() {
-            LiveTasks.cutPower(chaos.cluster, machine);
+            LiveTasks.cutPower(injector.cluster, machine);
             OkHttpClients.closeIdleConnections();
             // Their processes are gone, and a machine starts with all its services.
             for (ActiveFault other : faultsOnMachine()) {
-                chaos.journal.remove(other.id());
-                chaos.injection(other).record(FaultStage.HEALED, "ended by the power cut " + id);
+                injector.journal.remove(other.id());
+                injector.injection(other).record(FaultStage.HEALED, "ended by the power cut " + id);
             }
         }
 
         private List<ActiveFault> faultsOnMachine() {
-            return chaos.active().stream()
+            return injector.active().stream()
                     .filter(other -> other.fault().onMachine().equals(Optional.of(node)))
                     .toList();
         }
@@ -94,10 +94,10 @@ public record MachineFault(String node) implements NodeFault {
         @Override
         void heal() {
             machine.powerOn();
-            chaos.linkControl.restore(machine.node(), chaos.linkFaults());
+            injector.linkControl.restore(machine.node(), injector.linkFaults());
             // It still has the rules of faults that were healed while it was off.
             TaskTraffic.keepOnly(
-                    machine, chaos.active().stream().map(ActiveFault::id).toList());
+                    machine, injector.active().stream().map(ActiveFault::id).toList());
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.nonet.chaos.link.LinkProof;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -158,23 +159,23 @@ public record NetworkFault(LinkFault links) implements Fault {
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new NetworkMechanism(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new NetworkMechanism(injector);
     }
 
     /** Changes the nodes' Toxiproxies and packet filters through {@code LinkControl}, and probes links with {@link LinkProof}. */
     private final class NetworkMechanism extends Mechanism {
-        private final Chaos chaos;
+        private final FaultInjector injector;
         private volatile HostSpeed answersBefore = HostSpeed.USUAL;
 
-        NetworkMechanism(Chaos chaos) {
-            this.chaos = chaos;
+        NetworkMechanism(FaultInjector injector) {
+            this.injector = injector;
         }
 
         @Override
         void checkApplies() {
-            links.check(chaos.cluster.topology());
-            chaos.linkControl.unsupported(links).ifPresent(reason -> {
+            links.check(injector.cluster.topology());
+            injector.linkControl.unsupported(links).ifPresent(reason -> {
                 throw new UnsupportedFaultException(reason);
             });
         }
@@ -187,17 +188,17 @@ public record NetworkFault(LinkFault links) implements Fault {
         /** The fault is already in the journal, so {@code linkFaults} has it. */
         @Override
         void inject() {
-            chaos.linkControl.change(otherFaults(), chaos.linkFaults());
+            injector.linkControl.change(otherFaults(), injector.linkFaults());
         }
 
         @Override
         boolean isLost() {
-            return chaos.linkControl.hasLost(chaos.linkFaults(), otherFaults());
+            return injector.linkControl.hasLost(injector.linkFaults(), otherFaults());
         }
 
         @Override
         void heal() {
-            chaos.linkControl.change(chaos.linkFaults(), otherFaults());
+            injector.linkControl.change(injector.linkFaults(), otherFaults());
         }
 
         @Override
@@ -213,22 +214,22 @@ public record NetworkFault(LinkFault links) implements Fault {
         /** Runs a step of {@link LinkProof}; if that fails, throws a {@link FaultException}. */
         private <T> T probeLinks(Function<LinkProof, T> step) {
             try {
-                Set<String> broken = chaos.active().stream()
+                Set<String> broken = injector.active().stream()
                         .flatMap(other -> other.fault().footprint().breaks().stream())
                         .collect(Collectors.toCollection(HashSet::new));
-                chaos.cluster.topology().nomadClients().stream()
-                        .filter(client -> chaos.blockerOfNomad(client).isPresent())
-                        .filter(client -> !chaos.cluster.nomadSystem().answers(client))
+                injector.cluster.topology().nomadClients().stream()
+                        .filter(client -> injector.blockerOfNomad(client).isPresent())
+                        .filter(client -> !AgentSystem.nomad(injector.cluster).answers(client))
                         .forEach(client -> broken.add(Footprint.agent(client.name(), Service.NOMAD)));
                 return step.apply(
-                        new LinkProof(chaos.cluster, links, otherFaults().values(), broken));
+                        new LinkProof(injector.cluster, links, otherFaults().values(), broken));
             } catch (LinkException | MachineException e) {
                 throw new FaultException(String.valueOf(e.getMessage()), e);
             }
         }
 
         private Map<String, LinkFault> otherFaults() {
-            Map<String, LinkFault> others = chaos.linkFaults();
+            Map<String, LinkFault> others = injector.linkFaults();
             others.remove(id);
             return others;
         }

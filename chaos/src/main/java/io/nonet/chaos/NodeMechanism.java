@@ -2,6 +2,7 @@ package io.nonet.chaos;
 
 import io.nonet.chaos.Fault.Footprint;
 import io.nonet.client.vault.VaultClient;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
@@ -42,7 +43,7 @@ abstract class NodeMechanism extends Mechanism {
      */
     private static final Duration AGENT_LIMIT = Duration.ofSeconds(20);
 
-    private final Chaos chaos;
+    private final FaultInjector injector;
     private final Fault fault;
     private final Duration limit;
     final Cluster cluster;
@@ -50,17 +51,17 @@ abstract class NodeMechanism extends Mechanism {
     /** The affected agent or machine, such as {@code consul-0/consul}; messages begin with it. */
     final String target;
 
-    NodeMechanism(Chaos chaos, AgentFault fault) {
-        this(chaos, fault, AGENT_LIMIT);
+    NodeMechanism(FaultInjector injector, AgentFault fault) {
+        this(injector, fault, AGENT_LIMIT);
     }
 
     /** @param limit how long the fault may take to show its effect, and how long its end may take, on a host of usual speed */
-    NodeMechanism(Chaos chaos, NodeFault fault, Duration limit) {
-        this.chaos = chaos;
+    NodeMechanism(FaultInjector injector, NodeFault fault, Duration limit) {
+        this.injector = injector;
         this.fault = fault;
         this.limit = limit;
-        this.cluster = chaos.cluster;
-        this.machine = cluster.machine(fault.node());
+        this.cluster = injector.cluster;
+        this.machine = Machine.of(cluster, fault.node());
         this.target = fault.targets().get(0);
     }
 
@@ -138,7 +139,7 @@ abstract class NodeMechanism extends Mechanism {
     final String howToHeal(Service service) {
         String agent = Footprint.agent(machine.node().name(), service);
         String name = " --name " + cluster.name() + ".";
-        return chaos.active().stream()
+        return injector.active().stream()
                 .filter(other -> other.fault().footprint().breaks().contains(agent))
                 .findFirst()
                 .map(cause -> "Fault " + cause.id() + " is active there: "
@@ -148,7 +149,7 @@ abstract class NodeMechanism extends Mechanism {
 
     /** Says why a service that was started does not answer yet, if another fault is the reason. */
     final Optional<String> blocked(Service service) {
-        return chaos.blockerOfNomad(machine.node())
+        return injector.blockerOfNomad(machine.node())
                 .filter(any -> service == Service.NOMAD && machine.services().isRunning(service) && !answers(service))
                 .map(cause -> "it was started, and will answer once " + cause.id() + " is healed: "
                         + cause.fault().description());
@@ -165,7 +166,7 @@ abstract class NodeMechanism extends Mechanism {
 
     private void requireNo(Class<? extends AgentFault> type, Service service) {
         String agent = Footprint.agent(machine.node().name(), service);
-        chaos.active().stream()
+        injector.active().stream()
                 .filter(other -> type.isInstance(other.fault())
                         && other.fault().targets().contains(agent))
                 .findFirst()
@@ -190,8 +191,8 @@ abstract class NodeMechanism extends Mechanism {
     /** Whether a service answers, possibly on a connection that is already open. Always false for the service link, which has no API. */
     final boolean answers(Service service) {
         return switch (service) {
-            case CONSUL -> cluster.consulSystem().answers(machine.node());
-            case NOMAD -> cluster.nomadSystem().answers(machine.node());
+            case CONSUL -> AgentSystem.consul(cluster).answers(machine.node());
+            case NOMAD -> AgentSystem.nomad(cluster).answers(machine.node());
             case DOCKERD -> {
                 long seconds = machine.hostSpeed().stretch(ENGINE_ANSWER).toSeconds();
                 yield sh("timeout " + seconds + " docker version").succeeded();

@@ -51,14 +51,14 @@ public record OpenFilesFault(String node, Agent agent) implements AgentFault {
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new NoDescriptors(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new NoDescriptors(injector);
     }
 
     /** Sets the limit of open files of the agent's running process to 0. */
     private final class NoDescriptors extends NodeMechanism {
-        NoDescriptors(Chaos chaos) {
-            super(chaos, OpenFilesFault.this);
+        NoDescriptors(FaultInjector injector) {
+            super(injector, OpenFilesFault.this);
         }
 
         @Override

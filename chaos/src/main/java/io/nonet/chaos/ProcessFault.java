@@ -68,8 +68,8 @@ public record ProcessFault(String node, Service service, Action action) implemen
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new Signal(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new Signal(injector);
     }
 
     /** Sends the signal through runit, which supervises the node's services. */
@@ -77,8 +77,8 @@ public record ProcessFault(String node, Service service, Action action) implemen
         private final ServiceControl services = machine.services();
         private String processBefore = "";
 
-        Signal(Chaos chaos) {
-            super(chaos, ProcessFault.this);
+        Signal(FaultInjector injector) {
+            super(injector, ProcessFault.this);
         }
 
         @Override

@@ -33,13 +33,13 @@ public record SealFault(String node) implements AgentFault {
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new Seal(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new Seal(injector);
     }
 
     private final class Seal extends NodeMechanism {
-        Seal(Chaos chaos) {
-            super(chaos, SealFault.this);
+        Seal(FaultInjector injector) {
+            super(injector, SealFault.this);
         }
 
         @Override

@@ -111,8 +111,8 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new Calls(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new Calls(injector);
     }
 
     private boolean sharesCallsWith(ServiceFault other) {
@@ -123,16 +123,16 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
     }
 
     private final class Calls extends TaskMechanism {
-        private final Chaos chaos;
+        private final FaultInjector injector;
 
-        Calls(Chaos chaos) {
-            super(chaos.cluster, () -> TaskOrder.ofCalls(chaos.cluster, ways(), effect, sparesChecks));
-            this.chaos = chaos;
+        Calls(FaultInjector injector) {
+            super(injector.cluster, () -> TaskOrder.ofCalls(injector.cluster, ways(), effect, sparesChecks));
+            this.injector = injector;
         }
 
         @Override
         void checkBefore() {
-            for (ActiveFault other : chaos.active()) {
+            for (ActiveFault other : injector.active()) {
                 if (other.fault() instanceof ServiceFault fault && sharesCallsWith(fault)) {
                     throw new FaultException("These calls have the fault " + other.id() + " " + fault.description()
                             + ". Heal it first.");

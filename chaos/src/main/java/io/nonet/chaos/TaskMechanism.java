@@ -6,6 +6,7 @@ import io.nonet.chaos.link.TaskOrder;
 import io.nonet.chaos.link.TaskProbe.Seen;
 import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
@@ -119,7 +120,7 @@ class TaskMechanism extends Mechanism {
         try {
             return Waiting.await(what)
                     .pollInSameThread()
-                    .atMost(traffic.cluster().machines().get(0).hostSpeed().stretch(LIMIT))
+                    .atMost(Machine.all(traffic.cluster()).get(0).hostSpeed().stretch(LIMIT))
                     .until(() -> known.probe(expectsEffect), all -> {
                         last.set(all);
                         return holds.test(all);

@@ -49,14 +49,14 @@ public record TaskPartition(LinkFault links) implements Fault {
     }
 
     /** The order for the tasks. Its proof leaves out what other such faults cut. */
-    TaskOrder order(Chaos chaos) {
+    TaskOrder order(FaultInjector injector) {
         Set<Way> cutByOthers = new HashSet<>();
-        for (ActiveFault active : chaos.active()) {
+        for (ActiveFault active : injector.active()) {
             if (active.fault() instanceof TaskPartition other && !other.equals(this)) {
                 other.links.partition().ways().forEach(way -> cutByOthers.addAll(List.of(way, way.reversed())));
             }
         }
-        return TaskOrder.ofNodes(chaos.cluster, links.partition(), cutByOthers);
+        return TaskOrder.ofNodes(injector.cluster, links.partition(), cutByOthers);
     }
 
     private NetworkFault ofAgents() {
@@ -97,16 +97,16 @@ public record TaskPartition(LinkFault links) implements Fault {
     }
 
     @Override
-    public Mechanism mechanism(Chaos chaos) {
-        return new Both(chaos);
+    public Mechanism mechanism(FaultInjector injector) {
+        return new Both(injector);
     }
 
     private final class Both extends TaskMechanism {
         private final Mechanism ofAgents;
 
-        Both(Chaos chaos) {
-            super(chaos.cluster, () -> order(chaos));
-            this.ofAgents = ofAgents().mechanism(chaos);
+        Both(FaultInjector injector) {
+            super(injector.cluster, () -> order(injector));
+            this.ofAgents = ofAgents().mechanism(injector);
         }
 
         private Mechanism agents() {

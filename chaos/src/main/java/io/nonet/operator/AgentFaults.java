@@ -10,6 +10,7 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NamedNode;
+import io.nonet.cluster.NodeResolver;
 import io.nonet.cluster.Service;
 import io.nonet.operator.internal.NodeWords;
 import io.nonet.topology.Agent;
@@ -33,7 +34,7 @@ final class AgentFaults {
     static <F extends Fault> List<F> of(
             Cluster cluster, List<String> arguments, BiFunction<NamedNode, @Nullable String, F> fault) {
         NodeWords words = NodeWords.of(Session.requireAny(arguments), cluster.topology());
-        return cluster.resolve(words.nodes()).stream()
+        return NodeResolver.of(cluster).resolve(words.nodes()).stream()
                 .map(node -> fault.apply(node, words.service()))
                 .distinct()
                 .toList();

@@ -1,7 +1,7 @@
 package io.nonet.operator;
 
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.SealFault;
@@ -10,6 +10,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NamedNode;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
@@ -95,7 +96,7 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public Injections seal() {
-        return inject(new SealFault(session.cluster().vault().machine().node().name()));
+        return inject(new SealFault(Machine.ofVault(session.cluster()).node().name()));
     }
 
     @Override
@@ -130,7 +131,7 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public void reapplyFaults() {
-        session.chaos().reapply();
+        session.injector().reapply();
     }
 
     @Override
@@ -151,7 +152,7 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public Healed heal() {
-        return new Healing(session).healAll(Chaos::healAll);
+        return new Healing(session).healAll(FaultInjector::healAll);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.nonet.operator;
 
 import io.nonet.cluster.NamedNode;
+import io.nonet.cluster.NodeResolver;
 import io.nonet.cluster.Reconfiguration;
 import io.nonet.observe.FileErrors;
 import io.nonet.operator.internal.Words;
@@ -49,7 +50,7 @@ final class Configuring {
     /** Returns the keys that a reload does not take. */
     List<String> apply(Optional<Agent> agent, List<String> words, boolean restarts) {
         return session.change(() -> {
-            List<NamedNode> named = session.cluster().resolve(Session.requireAny(words));
+            List<NamedNode> named = NodeResolver.of(session.cluster()).resolve(Session.requireAny(words));
             List<NodeSpec> nodes =
                     named.stream().map(NamedNode::node).distinct().toList();
             Agent chosen = agent.orElseGet(() -> guess(named));

@@ -10,7 +10,9 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.Operations;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.ServiceControl;
@@ -69,7 +71,7 @@ record Faults(Session session) {
 
     private Injections putInPlace(List<? extends Fault> faults) {
         return session.caller().indivisibly(() -> {
-            Injections injected = session.chaos().injectAll(faults);
+            Injections injected = session.injector().injectAll(faults);
             session.caller().injected(injected);
             return injected;
         });
@@ -82,11 +84,11 @@ record Faults(Session session) {
 
     /** Another process may have stopped or removed the cluster meanwhile. Then no machine is up, and not only because of faults. */
     private void end(Injections injected) {
-        int all = cluster().machines().size();
-        long powerCuts = session.chaos().active().stream()
+        int all = Machine.all(cluster()).size();
+        long powerCuts = session.injector().active().stream()
                 .filter(active -> active.fault() instanceof MachineFault)
                 .count();
-        if (powerCuts < all && cluster().machinesOff().size() == all) {
+        if (powerCuts < all && Machine.allOff(cluster()).size() == all) {
             throw new EnvironmentUnusableException(
                     "Cluster " + cluster().name() + " was stopped or removed during fault "
                             + injected.each().get(0).id() + ".",
@@ -120,7 +122,7 @@ record Faults(Session session) {
     /** The leaders that most servers follow, by name. Consul or Nomad is missing if this host does not find its leader. */
     private Map<Agent, String> leaders() {
         Map<Agent, String> leaders = new LinkedHashMap<>();
-        for (AgentSystem system : cluster().systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster())) {
             try {
                 leaders.put(system.agent(), system.majorityLeader().name());
             } catch (NoAgreedLeaderException e) {
@@ -161,7 +163,7 @@ record Faults(Session session) {
                                     ? List.of(process.service())
                                     : List.of(Service.values()));
         }
-        session.perhapsForced(() -> cluster().operations().restarting(services, () -> {
+        session.perhapsForced(() -> Operations.of(cluster()).restarting(services, () -> {
             try (Injections injected = putInPlace(restarts)) {
                 Map<Injection, String> proofs = injected.awaitEffect();
                 session.indivisibly(() -> {
@@ -184,7 +186,7 @@ record Faults(Session session) {
     void resume(List<String> words) {
         List<ProcessFault> pauses = AgentFaults.of(cluster(), words, AgentFaults::pause);
         pauses.forEach(this::requireService);
-        List<ActiveFault> active = session.chaos().active();
+        List<ActiveFault> active = session.injector().active();
         new Healing(session)
                 .healIds(active.stream()
                         .filter(fault -> pauses.contains(fault.fault()))
@@ -196,7 +198,7 @@ record Faults(Session session) {
                                 active.stream().noneMatch(fault -> fault.fault().equals(pause)))
                         .toList(),
                 this::resumeWithoutFault);
-        for (ActiveFault left : session.chaos().active()) {
+        for (ActiveFault left : session.injector().active()) {
             if (left.fault() instanceof ProcessFault other && other.action() == ProcessFault.Action.PAUSE) {
                 session.listener()
                         .note("Still paused: " + other.targets().get(0) + ". Resume it by its name, or heal "
@@ -221,11 +223,11 @@ record Faults(Session session) {
 
     private void resumeWithoutFault(ProcessFault pause) {
         String target = pause.targets().get(0);
-        Optional<ActiveFault> starvation = session.chaos().active().stream()
+        Optional<ActiveFault> starvation = session.injector().active().stream()
                 .filter(fault -> fault.fault() instanceof CpuStarvationFault starved
                         && starved.targets().equals(pause.targets()))
                 .findFirst();
-        ServiceControl services = cluster().machine(pause.node()).services();
+        ServiceControl services = Machine.of(cluster(), pause.node()).services();
         if (starvation.isPresent()) {
             session.listener()
                     .note(target + " is not paused, but starved; heal "

@@ -2,15 +2,20 @@ package io.nonet.operator;
 
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.FaultException;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Operations;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.observe.internal.Repair;
 import io.nonet.operator.internal.Words;
@@ -29,7 +34,7 @@ record Healing(Session session) {
 
     void healIds(List<String> ids) {
         List<Injection> found = new ArrayList<>();
-        ids.stream().distinct().forEach(id -> session.chaos()
+        ids.stream().distinct().forEach(id -> session.injector()
                 .injection(id)
                 .ifPresentOrElse(found::add, () -> note("There is no active fault " + id + "; nothing to heal.")));
         heal(found);
@@ -53,8 +58,8 @@ record Healing(Session session) {
         active.awaitHealed().forEach((injection, proof) -> result(injection.id() + "  healed: " + proof));
     }
 
-    /** Heals all by {@link Chaos#healAll} or {@link Chaos#startAndHealAll}, and finishes what was interrupted. */
-    Healed healAll(Function<Chaos, Healed> healing) {
+    /** Heals all by {@link Chaos#healAll} or {@link FaultInjector#startAndHealAll}, and finishes what was interrupted. */
+    Healed healAll(Function<FaultInjector, Healed> healing) {
         List<UnfinishedOperation> harmless = abandoned().stream()
                 .filter(operation ->
                         operation.isHarmless() && !Repair.isDisabled(cluster().timeline()))
@@ -85,24 +90,25 @@ record Healing(Session session) {
 
     /** Those that no process works on. */
     List<UnfinishedOperation> abandoned() {
-        return cluster().operations().unfinished().stream()
+        return Operations.of(cluster()).unfinished().stream()
                 .filter(operation -> !operation.isRunning())
                 .toList();
     }
 
     private Optional<NodeSpec> nodeWithoutMachine() {
         return cluster().topology().nodes().stream()
-                .filter(node -> cluster().findMachine(node).isEmpty())
+                .filter(node -> Machine.find(cluster(), node).isEmpty())
                 .findFirst();
     }
 
     /** The operations may need what a fault breaks, and some nodes may work only once they are finished. */
-    private Optional<Healed> healWhatWorks(Function<Chaos, Healed> healing, List<UnfinishedOperation> operations) {
+    private Optional<Healed> healWhatWorks(
+            Function<FaultInjector, Healed> healing, List<UnfinishedOperation> operations) {
         Optional<Healed> healed = Optional.empty();
         try {
             healed = Optional.of(healFaults(healing));
             if (operations.stream().noneMatch(one -> one.arguments().get(0).equals("node"))) {
-                cluster().readiness().despiteDrains().recover(BEFORE_FINISHING);
+                Readiness.of(cluster()).despiteDrains().recover(BEFORE_FINISHING);
             }
         } catch (FaultException | NotReadyException e) {
             session.listener().step("not everything works before the unfinished operations are finished");
@@ -127,8 +133,8 @@ record Healing(Session session) {
         }
     }
 
-    private Healed healFaults(Function<Chaos, Healed> healing) {
-        Healed healed = healing.apply(session.chaos());
+    private Healed healFaults(Function<FaultInjector, Healed> healing) {
+        Healed healed = healing.apply(session.injector());
         result("healed: " + Words.count(healed.faults(), "fault"));
         healed.leftovers().forEach(found -> result("also restored: " + found));
         restoreTokens();
@@ -142,7 +148,7 @@ record Healing(Session session) {
                 Repair.perform(
                         cluster.timeline(),
                         "give Consul's agents their tokens again",
-                        cluster.consulSystem()::restoreTokens);
+                        AgentSystem.consul(cluster)::restoreTokens);
             }
             if (cluster.topology().vault()) {
                 Repair.perform(cluster.timeline(), "give Nomad its access to Vault again", cluster.vault()::admitNomad);

@@ -1,12 +1,14 @@
 package io.nonet.operator;
 
-import io.nonet.chaos.Chaos;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.GossipRotation;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Operations;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Snapshots;
@@ -65,10 +67,10 @@ record Maintenance(Session session) {
     List<NodeSpec> rotateGossip(List<Agent> agents) {
         Cluster cluster = cluster();
         List<AgentSystem> systems = agents.isEmpty()
-                ? cluster.systems()
+                ? AgentSystem.all(cluster)
                 : agents.stream()
                         .distinct()
-                        .map(agent -> agent == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem())
+                        .map(agent -> agent == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster))
                         .toList();
         UnfinishedOperation whole = UnfinishedOperation.of(
                 "rotate gossip",
@@ -76,7 +78,7 @@ record Maintenance(Session session) {
                 agents.size() == 1 ? List.of("--agent", agents.get(0).label()) : List.of());
         Set<NodeSpec> away = new LinkedHashSet<>();
         session.change(() -> {
-            cluster.operations().asOne(whole, () -> {
+            Operations.of(cluster).asOne(whole, () -> {
                 // Before the first key changes.
                 systems.stream().skip(1).forEach(system -> GossipRotation.on(cluster, system)
                         .requireAllMembers());
@@ -97,7 +99,10 @@ record Maintenance(Session session) {
         rotation.run();
         result(system.agent().title() + " has a new gossip key.");
         // A fault may also have begun meanwhile.
-        return session.isForced() || !cluster().directory().activeFaults().isEmpty() ? rotation.away() : List.of();
+        return session.isForced()
+                        || !ClusterDirectory.of(cluster()).activeFaults().isEmpty()
+                ? rotation.away()
+                : List.of();
     }
 
     void rotateCertificates(Optional<Duration> lifetime, CertificateRotation.Nomad how, List<String> words) {
@@ -122,7 +127,7 @@ record Maintenance(Session session) {
     }
 
     void stop() {
-        List<Machine> up = cluster().machines().stream()
+        List<Machine> up = Machine.all(cluster()).stream()
                 .filter(machine -> machine.isUp() || machine.silence().isPresent())
                 .toList();
         if (!up.isEmpty()) {
@@ -130,7 +135,7 @@ record Maintenance(Session session) {
         }
         Parallel.forEach(up, this::stop);
         // A container whose power was cut is only paused.
-        Parallel.forEach(cluster().machinesOff(), Machine::powerOff);
+        Parallel.forEach(Machine.allOff(cluster()), Machine::powerOff);
         result("Stopped cluster " + cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
     }
 
@@ -150,7 +155,7 @@ record Maintenance(Session session) {
     }
 
     void start() {
-        new Healing(session).healAll(Chaos::startAndHealAll);
+        new Healing(session).healAll(FaultInjector::startAndHealAll);
         new Recovery(session).awaitReady("");
     }
 

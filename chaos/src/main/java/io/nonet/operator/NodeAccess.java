@@ -27,7 +27,7 @@ record NodeAccess(Session session) {
             throw new TopologyException("exec", "a command", "none");
         }
         Map<NodeSpec, ExecResult> results = Parallel.byItem(cluster().nodes(words), node -> {
-            Machine machine = cluster().machine(node);
+            Machine machine = Machine.of(cluster(), node);
             // A busy droplet seems to be down, but may still run the command.
             return machine.isUp() || machine.silence().isPresent()
                     ? machine.exec(LIMIT, command)
@@ -70,7 +70,7 @@ record NodeAccess(Session session) {
         }
         List<NodeSpec> nodes = cluster().nodes(words);
         for (NodeSpec node : nodes) {
-            if (!cluster().machine(node).isUp()) {
+            if (!Machine.of(cluster(), node).isUp()) {
                 throw new MachineException(node.name(), "its machine is down; see nonet status" + session.nameOption());
             }
         }

@@ -1,7 +1,9 @@
 package io.nonet.operator;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.Operations;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.NodeSpec;
@@ -88,7 +90,7 @@ record NodeOperations(Session session) {
     }
 
     private void step(List<NodeSpec> nodes, Consumer<NodeChanges> change) {
-        session.indivisibly(() -> session.chaos().following(nodes, () -> change.accept(NodeChanges.on(cluster()))));
+        session.indivisibly(() -> session.injector().following(nodes, () -> change.accept(NodeChanges.on(cluster()))));
     }
 
     /**
@@ -107,8 +109,7 @@ record NodeOperations(Session session) {
                 command,
                 Stream.concat(names.stream(), done.stream()).toList(),
                 Stream.concat(names.stream(), options.stream()).toList());
-        cluster()
-                .operations()
+        Operations.of(cluster())
                 .asOne(
                         whole,
                         () -> inOrder.forEach(node -> {
@@ -118,14 +119,14 @@ record NodeOperations(Session session) {
     }
 
     private List<String> unfinishedNodes() {
-        return cluster().operations().unfinished().stream()
+        return Operations.of(cluster()).unfinished().stream()
                 .filter(operation -> operation.arguments().get(0).equals("node"))
                 .flatMap(operation -> operation.subjects().stream())
                 .toList();
     }
 
     private String withAddress(NodeSpec node) {
-        return node.name() + " at " + cluster().machine(node).address();
+        return node.name() + " at " + Machine.of(cluster(), node).address();
     }
 
     private Cluster cluster() {

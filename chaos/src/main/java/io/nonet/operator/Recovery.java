@@ -3,6 +3,7 @@ package io.nonet.operator;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.Operations;
 import io.nonet.cluster.Readiness;
 import io.nonet.operator.internal.Limits;
 import io.nonet.operator.internal.Words;
@@ -16,7 +17,7 @@ record Recovery(Session session) {
     /** Begins the line of its result with the prefix. */
     void awaitReady(String prefix) {
         if (new Healing(session).abandoned().isEmpty()) {
-            awaitReady(prefix, session.cluster().readiness());
+            awaitReady(prefix, Readiness.of(session.cluster()));
         } else {
             session.listener().note("An operation is unfinished. Not waiting until the cluster is ready.");
         }
@@ -32,15 +33,16 @@ record Recovery(Session session) {
         }
         Cluster cluster = session.cluster();
         List<NodeSpec> off = cluster.topology().nodes().stream()
-                .filter(node -> cluster.findMachine(node).filter(Machine::isUp).isEmpty())
+                .filter(node ->
+                        Machine.find(cluster, node).filter(Machine::isUp).isEmpty())
                 .toList();
-        if (!off.isEmpty() || !session.chaos().active().isEmpty()) {
-            cluster.operations().awaitVotes();
+        if (!off.isEmpty() || !session.injector().active().isEmpty()) {
+            Operations.of(cluster).awaitVotes();
         } else if (session.isForced()) {
-            cluster.operations().awaitLeaders();
+            Operations.of(cluster).awaitLeaders();
         }
         if (off.isEmpty()) {
-            awaitReady("", cluster.readiness().despiteDrains());
+            awaitReady("", Readiness.of(cluster).despiteDrains());
         } else {
             session.listener().note("Off: " + Words.names(off) + ". Not waiting until the cluster is ready.");
         }
@@ -48,7 +50,7 @@ record Recovery(Session session) {
 
     private void awaitReady(String prefix, Readiness readiness) {
         List<String> others =
-                session.chaos().active().stream().map(ActiveFault::id).toList();
+                session.injector().active().stream().map(ActiveFault::id).toList();
         if (others.isEmpty()) {
             session.listener().result(prefix + readyAgain(readiness.heal(Limits.RECOVERY)));
         } else {

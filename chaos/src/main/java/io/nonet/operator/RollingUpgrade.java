@@ -3,7 +3,11 @@ package io.nonet.operator;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Operations;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.operator.internal.Limits;
@@ -41,7 +45,7 @@ final class RollingUpgrade {
     }
 
     Topology run() {
-        cluster.place().require(Capability.UPGRADES);
+        ClusterParts.of(cluster).provisioner().place().require(Capability.UPGRADES);
         Topology before = cluster.topology();
         List<NodeSpec> chosen = session.nodesOrAll(words);
         Topology target = upgraded(before, chosen);
@@ -52,13 +56,13 @@ final class RollingUpgrade {
         if (session.caller().mayBuild()
                 && before.nodes().stream()
                         .anyMatch(node -> !before.versions(node).equals(target.versions(node)))) {
-            cluster.prepare(target, session.listener()::note);
+            ClusterParts.of(cluster).provisioner().prepare(target, session.listener()::note);
         }
-        session.perhapsForced(() -> cluster.operations().asOne(operation(chosen), () -> {
+        session.perhapsForced(() -> Operations.of(cluster).asOne(operation(chosen), () -> {
             requireReady();
-            cluster.systems().forEach(system -> upgrade(system, target));
+            AgentSystem.all(cluster).forEach(system -> upgrade(system, target));
         }));
-        cluster.operations().awaitLeaders();
+        Operations.of(cluster).awaitLeaders();
         session.listener().result("Cluster " + cluster.name() + " runs " + Words.versions(cluster.topology()) + ".");
         return cluster.topology();
     }
@@ -99,14 +103,14 @@ final class RollingUpgrade {
         if (session.isForced()) {
             return;
         }
-        List<String> faults = cluster.directory().activeFaults();
-        if (!faults.isEmpty() && !cluster.readiness().problems().isEmpty()) {
+        List<String> faults = ClusterDirectory.of(cluster).activeFaults();
+        if (!faults.isEmpty() && !Readiness.of(cluster).problems().isEmpty()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + cluster.name() + " is not ready, and has active faults: " + String.join(", ", faults)
                             + ".",
                     "Heal them first: nonet heal --wait" + session.nameOption() + ". To go on anyway, add --force.");
         }
-        cluster.readiness().recover(READY_BEFORE);
+        Readiness.of(cluster).recover(READY_BEFORE);
     }
 
     private void upgrade(AgentSystem system, Topology target) {
@@ -150,7 +154,7 @@ final class RollingUpgrade {
             session.listener().result(done);
             return;
         }
-        Optional<Duration> took = cluster.readiness().heal(Limits.RECOVERY).map(wait -> cluster.timeline()
+        Optional<Duration> took = Readiness.of(cluster).heal(Limits.RECOVERY).map(wait -> cluster.timeline()
                 .since(start));
         session.listener().result(done + ", " + Recovery.readyAgain(took));
     }

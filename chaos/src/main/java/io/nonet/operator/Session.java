@@ -2,8 +2,9 @@ package io.nonet.operator;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.Chaos;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Operations;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
@@ -25,29 +26,29 @@ import java.util.function.Supplier;
  */
 record Session(
         Cluster cluster,
-        Chaos chaos,
+        FaultInjector injector,
         Operator.Listener listener,
         boolean isForced,
         Optional<Duration> faultTime,
         boolean waits) {
     static Session of(Cluster cluster) {
-        return new Session(cluster, Chaos.on(cluster), line -> {}, false, Optional.empty(), true);
+        return new Session(cluster, FaultInjector.on(cluster), line -> {}, false, Optional.empty(), true);
     }
 
     Session reportingTo(Operator.Listener other) {
-        return new Session(cluster, chaos, other, isForced, faultTime, waits);
+        return new Session(cluster, injector, other, isForced, faultTime, waits);
     }
 
     Session forced() {
-        return new Session(cluster, chaos, listener, true, faultTime, waits);
+        return new Session(cluster, injector, listener, true, faultTime, waits);
     }
 
     Session lasting(Duration time) {
-        return new Session(cluster, chaos, listener, isForced, Optional.of(time), waits);
+        return new Session(cluster, injector, listener, isForced, Optional.of(time), waits);
     }
 
     Session withoutWaiting() {
-        return new Session(cluster, chaos, listener, isForced, faultTime, false);
+        return new Session(cluster, injector, listener, isForced, faultTime, false);
     }
 
     Caller caller() {
@@ -81,7 +82,7 @@ record Session(
     /** Runs operations, past their refusals if this is forced. */
     void perhapsForced(Runnable operations) {
         if (isForced) {
-            cluster.operations().forced(operations);
+            Operations.of(cluster).forced(operations);
         } else {
             operations.run();
         }
@@ -93,7 +94,7 @@ record Session(
         withSteps(() -> {
             perhapsForced(() -> result.set(change.get()));
             if (waits) {
-                cluster.operations().awaitLeaders();
+                Operations.of(cluster).awaitLeaders();
             }
         });
         return requireNonNull(result.get());

@@ -12,6 +12,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Step;
 import io.nonet.operator.internal.Limits;
@@ -103,7 +104,7 @@ record States(Cluster cluster) {
     }
 
     private AgentSystem system(Agent agent) {
-        return agent == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
+        return agent == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster);
     }
 
     private <T> T await(String what, Supplier<T> look, Predicate<T> holds) {
@@ -120,7 +121,7 @@ record States(Cluster cluster) {
         };
         Supplier<T> wait = () -> within(what, Limits.RECOVERY, attempt)
                 // Only now, since it asks all agents for their timers, and those with faults are slow to answer.
-                .or(() -> within(what, cluster.readiness().withSlack(CALL_LIMIT), attempt))
+                .or(() -> within(what, Readiness.of(cluster).withSlack(CALL_LIMIT), attempt))
                 .orElseThrow(() -> new ConditionTimeoutException("Waited over " + Limits.RECOVERY.toSeconds()
                         + " s until " + what + " in cluster " + cluster.name() + ". Last seen: " + last.get()));
         return cluster.timeline()

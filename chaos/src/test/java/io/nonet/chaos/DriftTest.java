@@ -169,7 +169,7 @@ class DriftTest {
     }
 
     private List<Drift> drifts(List<Fault> faults) {
-        return Chaos.on(testing.cluster())
+        return FaultInjector.on(testing.cluster())
                 .drifts(faults.stream().map(DriftTest::active).toList());
     }
 

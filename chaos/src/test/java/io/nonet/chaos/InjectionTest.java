@@ -23,7 +23,7 @@ class InjectionTest {
     @Test
     void faultThatAnotherProcessHealedHasEndedEarly() {
         Cluster cluster = TestingCluster.in(folder).cluster();
-        Chaos ofAnotherProcess = faults.on(TestingCluster.in(folder).cluster());
+        FaultInjector ofAnotherProcess = faults.on(TestingCluster.in(folder).cluster());
 
         try (Injection injection = faults.on(cluster).inject(POWER_CUT)) {
             ofAnotherProcess.injection(injection.id()).orElseThrow().heal();
@@ -43,13 +43,13 @@ class InjectionTest {
     @Test
     void serviceFaultThatAClientDidNotFollowHasEndedEarlyForThatReason() {
         TestingCluster testing = TestingCluster.in(folder);
-        Chaos chaos = Chaos.on(testing.cluster());
-        chaos.journal.write(
+        FaultInjector injector = FaultInjector.on(testing.cluster());
+        injector.journal.write(
                 List.of(new ActiveFault("f1", ServiceFault.isolate("db"), Instant.EPOCH, Optional.of("seen"))));
         String client = testing.cluster().topology().nomadClients().get(1).name();
         testing.machine(client).prints("check", "nft refuses the rules");
 
-        chaos.injection("f1").orElseThrow().heal();
+        injector.injection("f1").orElseThrow().heal();
 
         assertThat(testing.cluster().timeline().snapshot().values(Observation.Fault.class))
                 .singleElement()
@@ -62,10 +62,10 @@ class InjectionTest {
     @Test
     void faultThatThisRunHealedInAnotherWayIsRecordedOnce() {
         Cluster cluster = TestingCluster.in(folder).cluster();
-        Chaos chaos = faults.on(cluster);
+        FaultInjector injector = faults.on(cluster);
 
-        try (Injection injection = chaos.inject(POWER_CUT)) {
-            chaos.injection(injection.id()).orElseThrow().heal();
+        try (Injection injection = injector.inject(POWER_CUT)) {
+            injector.injection(injection.id()).orElseThrow().heal();
         }
 
         assertThat(healings(cluster)).containsExactly("healed");
@@ -76,15 +76,15 @@ class InjectionTest {
 
     @Test
     void leavesAFaultWithItsIdInALaterClusterAlone() {
-        Chaos chaos = faults.on(TestingCluster.in(folder).cluster());
-        Injection old = chaos.inject(POWER_CUT);
+        FaultInjector injector = faults.on(TestingCluster.in(folder).cluster());
+        Injection old = injector.inject(POWER_CUT);
         ActiveFault later = new ActiveFault(old.id(), POWER_CUT, Instant.MAX, Optional.empty());
-        chaos.journal.write(List.of(later));
+        injector.journal.write(List.of(later));
 
         assertThat(old.isActive()).isFalse();
         old.heal();
 
-        assertThat(chaos.active()).containsExactly(later);
+        assertThat(injector.active()).containsExactly(later);
         assertThat(faults.calls()).containsExactly("inject machine-down");
     }
 

@@ -22,11 +22,11 @@ class InjectionsTest {
     private final Set<String> calls = ConcurrentHashMap.newKeySet();
     private CyclicBarrier meeting = new CyclicBarrier(1);
     private String failing = "";
-    private Chaos chaos;
+    private FaultInjector injector;
 
     @BeforeEach
     void launch(@TempDir Path folder) {
-        chaos = new Chaos(TestingCluster.in(folder).cluster()) {
+        injector = new FaultInjector(TestingCluster.in(folder).cluster()) {
             @Override
             Mechanism mechanism(Fault fault) {
                 return new MeetingMechanism(fault.targets().get(0));
@@ -37,40 +37,41 @@ class InjectionsTest {
     @Test
     void eachStageRunsOnAllNodesAtTheSameTime() {
         meeting = new CyclicBarrier(2);
-        Injections injected = chaos.injectAll(BOTH);
+        Injections injected = injector.injectAll(BOTH);
         assertThat(injected.awaitEffect().values()).containsExactly("prove consul-0", "prove consul-1");
-        assertThat(chaos.active()).hasSize(2).allMatch(active -> active.proof().isPresent());
+        assertThat(injector.active()).hasSize(2).allMatch(active -> active.proof()
+                .isPresent());
         injected.heal();
         assertThat(injected.awaitHealed()).hasSize(2);
-        assertThat(chaos.active()).isEmpty();
+        assertThat(injector.active()).isEmpty();
     }
 
     @Test
     void hitsNoneIfOneTargetDoesNotWork() {
         failing = "check consul-1";
-        assertThatThrownBy(() -> chaos.injectAll(BOTH)).isInstanceOf(FaultException.class);
+        assertThatThrownBy(() -> injector.injectAll(BOTH)).isInstanceOf(FaultException.class);
         assertThat(calls).containsOnly("check consul-0", "check consul-1");
     }
 
     @Test
     void healsAllIfOneCannotBeInjected() {
         failing = "inject consul-1";
-        assertThatThrownBy(() -> chaos.injectAll(BOTH)).isInstanceOf(FaultException.class);
+        assertThatThrownBy(() -> injector.injectAll(BOTH)).isInstanceOf(FaultException.class);
         assertThat(calls).contains("heal consul-0", "heal consul-1");
-        assertThat(chaos.active()).isEmpty();
+        assertThat(injector.active()).isEmpty();
     }
 
     @Test
     void keepsOnlyTheFaultThatCannotBeHealed() {
         failing = "heal consul-0";
-        assertThatThrownBy(chaos.injectAll(BOTH)::heal).isInstanceOf(FaultException.class);
-        assertThat(chaos.active()).extracting(ActiveFault::fault).containsExactly(BOTH.get(0));
+        assertThatThrownBy(injector.injectAll(BOTH)::heal).isInstanceOf(FaultException.class);
+        assertThat(injector.active()).extracting(ActiveFault::fault).containsExactly(BOTH.get(0));
     }
 
     @Test
     void refusesTwoFaultsOfOneAgent() {
         Fault pause = new ProcessFault("consul-0", Service.CONSUL, ProcessFault.Action.PAUSE);
-        assertThatThrownBy(() -> chaos.injectAll(List.of(BOTH.get(0), pause)))
+        assertThatThrownBy(() -> injector.injectAll(List.of(BOTH.get(0), pause)))
                 .isInstanceOf(UnsupportedFaultException.class);
         assertThat(calls).isEmpty();
     }

@@ -15,13 +15,13 @@ class NodeMechanismTest {
     void anInjectionFailsWithTheErrorOfItsScript(@TempDir Path folder) {
         TestingCluster testing = TestingCluster.in(folder);
         testing.machine("consul-1").fails("sh: prlimit: not found");
-        Chaos chaos = Chaos.on(testing.cluster());
+        FaultInjector injector = FaultInjector.on(testing.cluster());
 
         for (Fault fault : List.of(
                 new OpenFilesFault("consul-1", Agent.CONSUL),
                 new CpuStarvationFault("consul-1", Agent.CONSUL),
                 new DiskFault("consul-1", Service.CONSUL, DiskFault.Failure.FULL))) {
-            assertThatThrownBy(fault.mechanism(chaos)::inject)
+            assertThatThrownBy(fault.mechanism(injector)::inject)
                     .isInstanceOf(MachineException.class)
                     .hasMessageContainingAll("consul-1", "prlimit: not found");
         }

@@ -1,6 +1,7 @@
 package io.nonet.chaos;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.testing.StandingCluster;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,6 @@ public record TestingCluster(Cluster cluster) {
     }
 
     public TestingMachine machine(String node) {
-        return (TestingMachine) cluster.machine(node);
+        return (TestingMachine) Machine.of(cluster, node);
     }
 }

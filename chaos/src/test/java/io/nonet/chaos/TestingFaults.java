@@ -14,8 +14,8 @@ public final class TestingFaults {
     private Runnable onInject = () -> {};
 
     /** Fake faults for this cluster. */
-    public Chaos on(Cluster cluster) {
-        return new Chaos(cluster) {
+    public FaultInjector on(Cluster cluster) {
+        return new FaultInjector(cluster) {
             @Override
             Mechanism mechanism(Fault fault) {
                 return new FakeMechanism(fault.kind());

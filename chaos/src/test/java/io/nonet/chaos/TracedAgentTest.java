@@ -16,17 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 class TracedAgentTest {
     @Test
     void cannotBePausedOrStarved(@TempDir Path folder) {
-        Chaos chaos = Chaos.on(TestingCluster.in(folder).cluster());
+        FaultInjector injector = FaultInjector.on(TestingCluster.in(folder).cluster());
         Fault full = new DiskFault("consul-1", Service.CONSUL, Failure.FULL);
-        chaos.journal.locked(() -> {
-            chaos.journal.write(List.of(new ActiveFault("f1", full, Instant.EPOCH, Optional.empty())));
+        injector.journal.locked(() -> {
+            injector.journal.write(List.of(new ActiveFault("f1", full, Instant.EPOCH, Optional.empty())));
             return full;
         });
 
         for (Fault fault : List.of(
                 new ProcessFault("consul-1", Service.CONSUL, Action.PAUSE),
                 new CpuStarvationFault("consul-1", Agent.CONSUL))) {
-            assertThatThrownBy(() -> chaos.inject(fault))
+            assertThatThrownBy(() -> injector.inject(fault))
                     .isInstanceOf(FaultException.class)
                     .hasMessage("consul-1/consul has the fault f1 disk-full. Heal it first.");
         }
@@ -34,10 +34,11 @@ class TracedAgentTest {
 
     @Test
     void starvedAgentIsNotCalledPaused(@TempDir Path folder) {
-        Chaos chaos = Chaos.on(TestingCluster.in(folder).cluster());
-        chaos.journal.locked(() -> chaos.journal.add(new CpuStarvationFault("consul-1", Agent.CONSUL), Instant.EPOCH));
+        FaultInjector injector = FaultInjector.on(TestingCluster.in(folder).cluster());
+        injector.journal.locked(
+                () -> injector.journal.add(new CpuStarvationFault("consul-1", Agent.CONSUL), Instant.EPOCH));
 
-        assertThatThrownBy(() -> chaos.inject(new ProcessFault("consul-1", Service.CONSUL, Action.KILL)))
+        assertThatThrownBy(() -> injector.inject(new ProcessFault("consul-1", Service.CONSUL, Action.KILL)))
                 .hasMessage("consul-1/consul has the fault f1 cpu-starvation. Heal it first.");
     }
 }

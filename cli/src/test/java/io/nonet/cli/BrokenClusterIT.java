@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.chaos.Chaos;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.link.LinkControl;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.docker.DockerProvisioner;
 import java.io.IOException;
@@ -62,13 +65,12 @@ class BrokenClusterIT {
     @BeforeEach
     void heal() {
         nonet(ExitCode.OK, "heal");
-        cluster.readiness().recover(LIMIT.multipliedBy(3));
+        Readiness.of(cluster).recover(LIMIT.multipliedBy(3));
     }
 
     @Test
     void linkFaultsOutliveToxiproxyAndTheMachine() {
-        Machine machine = cluster.machine("node-2");
-        Chaos chaos = Chaos.on(cluster);
+        Machine machine = Machine.of(cluster, "node-2");
         nonet(ExitCode.OK, "partition node-2 / node-0");
         nonet(ExitCode.OK, "partition node-2 / node-1 --mode refuse");
 
@@ -79,23 +81,23 @@ class BrokenClusterIT {
                         "sh",
                         "-c",
                         PROBE_DURING_RESTARTS,
-                        cluster.machine("node-0").address()));
+                        Machine.of(cluster, "node-0").address()));
         assertThat(probes).contains(" silent ").doesNotContain(" data ");
-        await().atMost(LIMIT).until(chaos::adrift, List::isEmpty);
+        await().atMost(LIMIT).until(FaultInjector.on(cluster)::adrift, List::isEmpty);
 
         restartByHand(machine);
-        assertThat(chaos.adrift()).isEmpty();
+        assertThat(FaultInjector.on(cluster).adrift()).isEmpty();
         assertThat(status().path("warnings")).isEmpty();
 
         nonet(ExitCode.OK, "heal --no-repair");
         restartByHand(machine);
-        assertThat(chaos.adrift()).isEmpty();
+        assertThat(FaultInjector.on(cluster).adrift()).isEmpty();
     }
 
     private void restartByHand(Machine machine) {
         machine.powerOff();
         machine.powerOn();
-        await().atMost(LIMIT).until(() -> cluster.consulSystem().answers(machine.node()));
+        await().atMost(LIMIT).until(() -> AgentSystem.consul(cluster).answers(machine.node()));
     }
 
     @Test
@@ -114,15 +116,15 @@ class BrokenClusterIT {
 
     @Test
     void twoRunningServersHaveNoQuorumIfOneHasNoVote() {
-        cluster.machine("node-2").services().killAndKeepDown(Service.CONSUL);
+        Machine.of(cluster, "node-2").services().killAndKeepDown(Service.CONSUL);
         await().atMost(LIMIT)
-                .until(() -> cluster.consulSystem().votes().voters().size() == 2);
+                .until(() -> AgentSystem.consul(cluster).votes().voters().size() == 2);
         nonet(ExitCode.OK, "kill node-1 machine");
         await().atMost(LIMIT)
-                .until(() -> cluster.consulSystem().votes().lostQuorum().isPresent());
-        cluster.machine("node-2").services().start(Service.CONSUL);
-        await().atMost(LIMIT)
-                .until(() -> cluster.consulSystem().answers(cluster.topology().node("node-2")));
+                .until(() -> AgentSystem.consul(cluster).votes().lostQuorum().isPresent());
+        Machine.of(cluster, "node-2").services().start(Service.CONSUL);
+        await().atMost(LIMIT).until(() -> AgentSystem.consul(cluster)
+                .answers(cluster.topology().node("node-2")));
 
         JsonNode status = status();
 
@@ -150,7 +152,7 @@ class BrokenClusterIT {
     void envAvoidsFrozenServersAndAPowerCutEndsTheirFault() {
         nonet(ExitCode.OK, "pause node-0,node-1 consul");
         assertThat(nonet(ExitCode.OK, "env").printed())
-                .contains(cluster.machine("node-2").consul().toString());
+                .contains(Machine.of(cluster, "node-2").consul().toString());
 
         nonet(ExitCode.OK, "kill node-0 machine");
         assertThat(Chaos.on(cluster).active())
@@ -158,19 +160,19 @@ class BrokenClusterIT {
                 .containsExactly("pause node-1/consul", "machine-down node-0");
 
         nonet(ExitCode.OK, "heal --wait");
-        assertThat(cluster.readiness().halted()).isEmpty();
+        assertThat(Readiness.of(cluster).halted()).isEmpty();
     }
 
     @Test
     void withoutRepairOnlyFaultsAreHealed() {
         nonet(ExitCode.OK, "kill node-1 consul");
-        cluster.machine("node-2").services().killAndKeepDown(Service.NOMAD);
+        Machine.of(cluster, "node-2").services().killAndKeepDown(Service.NOMAD);
 
         assertThat(nonet(ExitCode.FAILED, "heal --wait --no-repair").said()).contains("node-2/nomad");
-        assertThat(cluster.readiness().halted()).containsExactly("node-2/nomad is down");
+        assertThat(Readiness.of(cluster).halted()).containsExactly("node-2/nomad is down");
 
         assertThat(nonet(ExitCode.OK, "heal").said()).contains("node-2/nomad", "--no-repair");
-        assertThat(cluster.readiness().halted()).isEmpty();
+        assertThat(Readiness.of(cluster).halted()).isEmpty();
     }
 
     private static JsonNode status() {

@@ -9,6 +9,8 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.Operations;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -127,8 +129,8 @@ class RandomOperationsIT {
     /** Whether nothing is there that could justify a refusal. */
     private boolean isWhole() {
         Cluster cluster = cluster();
-        return cluster.directory().activeFaults().isEmpty()
-                && cluster.operations().unfinished().isEmpty();
+        return ClusterDirectory.of(cluster).activeFaults().isEmpty()
+                && Operations.of(cluster).unfinished().isEmpty();
     }
 
     /** Sends SIGKILL this long after the operation has begun to change the cluster. */

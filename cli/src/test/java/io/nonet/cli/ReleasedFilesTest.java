@@ -22,6 +22,7 @@ import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.schedule.Schedule;
 import io.nonet.chaos.schedule.ScheduleFile;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Owner;
 import io.nonet.cluster.ProvisionedCluster;
@@ -274,10 +275,11 @@ class ReleasedFilesTest {
     @Test
     void worksWithAClusterOfAnEarlierRelease() throws IOException {
         Cluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, true));
-        Path own = cluster.directory().path();
+        Path own = ClusterDirectory.of(cluster).path();
         copy(ReleasedLines.FOLDER.resolve("cluster"), own);
 
-        assertThat(cluster.directory().read().operator().certificatePem()).isEqualTo(released("cluster/operator.pem"));
+        assertThat(ClusterDirectory.of(cluster).read().operator().certificatePem())
+                .isEqualTo(released("cluster/operator.pem"));
         assertThat(Chaos.on(cluster).active()).extracting(ActiveFault::fault).isEqualTo(FAULTS);
         assertThat(Chaos.on(cluster).active().get(0))
                 .isEqualTo(new ActiveFault(

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.docker.SideContainer;
 import io.nonet.junit.NonetTest;
@@ -329,7 +330,7 @@ class UntouchedSiteIT {
         @Test
         void failsForAServiceOutside(Cluster cluster) {
             String[] site = production.endpoint().split(":", -1);
-            cluster.machines()
+            Machine.all(cluster)
                     .get(0)
                     .exec(
                             LIMIT,

@@ -39,7 +39,7 @@ class ReleasedClusterFilesTest {
         cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
         try (Stream<Path> files = Files.walk(CLUSTER)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = cluster.directory().path().resolve(CLUSTER.relativize(file));
+                Path copy = ClusterDirectory.of(cluster).path().resolve(CLUSTER.relativize(file));
                 Files.createDirectories(copy.getParent());
                 Files.write(copy, Files.readAllBytes(file));
             }
@@ -48,7 +48,7 @@ class ReleasedClusterFilesTest {
 
     @Test
     void readsKeysTokensAndFaults() throws IOException {
-        ClusterDirectory directory = cluster.directory();
+        ClusterDirectory directory = ClusterDirectory.of(cluster);
         Topology topology = TopologyFile.parse("launched.yaml", Files.readString(THIRD.resolve("launched.yaml")));
         List<String> tokens = TokenNames.all(topology);
 
@@ -66,9 +66,9 @@ class ReleasedClusterFilesTest {
 
     @Test
     void removesAllFilesOfTheFolder() {
-        cluster.directory().delete();
+        ClusterDirectory.of(cluster).delete();
 
-        assertThat(cluster.directory().path()).doesNotExist();
+        assertThat(ClusterDirectory.of(cluster).path()).doesNotExist();
     }
 
     @Test
@@ -84,7 +84,7 @@ class ReleasedClusterFilesTest {
         assertThat(nomad.version()).contains(VersionNumber.of("1.6.3"));
         assertThat(nomad.mentioned())
                 .contains("469c7fd4-6f4e-293d-8d08-dc049a02d183")
-                .containsAnyElementsOf(cluster.directory().readSavedIds());
+                .containsAnyElementsOf(ClusterDirectory.of(cluster).readSavedIds());
     }
 
     private static String released(String file) throws IOException {

@@ -157,7 +157,7 @@ class ReleasedRehearsalAndCallsTest {
     @Test
     void readsAndRemovesTheFolderOfTheCluster() throws IOException {
         Cluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
-        ClusterDirectory directory = cluster.directory();
+        ClusterDirectory directory = ClusterDirectory.of(cluster);
         Path sample = SAMPLES.resolve("cluster");
         try (Stream<Path> files = Files.walk(sample)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -45,7 +45,7 @@ final class AgentLogs {
                 cluster.topology().agents().stream().filter(node::runs).toList();
         String since = TIME.format(
                 cluster.timeline().instant().minusNanos(cluster.timeline().nanos()));
-        List<String> logs = cluster.findMachine(node)
+        List<String> logs = Machine.find(cluster, node)
                 .map(machine -> read(cluster, machine, agents, since))
                 .orElse(List.of());
         for (int i = 0; i < Math.min(agents.size(), logs.size()); i++) {
@@ -68,7 +68,11 @@ final class AgentLogs {
             }
             // Only a container has logs while it is off.
             return agents.stream()
-                    .filter(any -> cluster.place().name().equals("docker"))
+                    .filter(any -> ClusterParts.of(cluster)
+                            .provisioner()
+                            .place()
+                            .name()
+                            .equals("docker"))
                     .map(agent -> machine.log(Service.valueOf(agent.name()), MOST_LINES))
                     .toList();
         } catch (MachineException | EnvironmentUnusableException e) {

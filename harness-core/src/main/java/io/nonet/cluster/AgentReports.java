@@ -50,13 +50,18 @@ final class AgentReports {
 
     /** Nomad's list of clients, with the fields that its typed client lacks. */
     JsonNode clients() {
-        return api(Agent.NOMAD, Cluster.ANY_SERVER).get("/v1/nodes").send().as(JsonNode.class);
+        return api(Agent.NOMAD, ClusterClients.ANY_SERVER)
+                .get("/v1/nodes")
+                .send()
+                .as(JsonNode.class);
     }
 
     private HttpApi api(Agent agent, String node) {
         return apis.computeIfAbsent(
                         List.of(agent, node),
-                        key -> HttpApi.atFirstOf(() -> cluster.addresses(node, agent), cluster.tls()))
+                        key -> HttpApi.atFirstOf(
+                                () -> ClusterClients.of(cluster).addresses(node, agent),
+                                ClusterCredentials.of(cluster).tls()))
                 .withHeader(
                         "X-" + agent.title() + "-Token",
                         cluster.operatorToken(agent).orElse(""))
@@ -74,7 +79,7 @@ final class AgentReports {
         List<Question> questions = nodes.stream()
                 .map(node -> new Question(system.agent(), node, path))
                 .toList();
-        boolean hasFaults = !cluster.directory().activeFaults().isEmpty();
+        boolean hasFaults = !ClusterDirectory.of(cluster).activeFaults().isEmpty();
         Parallel.forEach(questions, question -> {
             if (!hasFaults
                     || !(answers.containsKey(question)

@@ -53,7 +53,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
     /** @param justBefore runs once the agent's state was read */
     void upgrade(Runnable justBefore) {
         run(
-                cluster.directory().activeFaults().isEmpty()
+                ClusterDirectory.of(cluster).activeFaults().isEmpty()
                         || Reachability.hasLeader(cluster, new AgentSystem(cluster, agent), node),
                 true,
                 justBefore);
@@ -61,9 +61,9 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
 
     /** @param catchesUp whether to wait for its log and its checks */
     private void run(boolean catchesUp, boolean isUpgrade, Runnable justBefore) {
-        Machine machine = cluster.machine(node);
+        Machine machine = Machine.of(cluster, node);
         // A rehearsal may give a server an empty folder, and looks itself at what becomes of that.
-        long applied = catchesUp && !cluster.isRehearsing()
+        long applied = catchesUp && !ClusterCredentials.of(cluster).isRehearsing()
                 ? report().flatMap(Self::raft).map(RaftStatistics::appliedIndex).orElse(0L)
                 : 0;
         // Consul goes on running the checks while Nomad restarts.
@@ -73,7 +73,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
                 .plus(catchesUp ? new AgentSystem(cluster, agent).timers().slack() : Duration.ZERO);
         justBefore.run();
         machine.services().restart(Service.of(agent));
-        cluster.reports().forget(node, agent);
+        ClusterParts.of(cluster).reports().forget(node, agent);
         Set<String> processes = new HashSet<>();
         await(
                 timeout,
@@ -114,7 +114,9 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
             return Optional.empty();
         }
         Optional<Self> report = report();
-        if (report.isEmpty() && cluster.isRehearsing() && new AgentSystem(cluster, agent).answers(node)) {
+        if (report.isEmpty()
+                && ClusterCredentials.of(cluster).isRehearsing()
+                && new AgentSystem(cluster, agent).answers(node)) {
             return Optional.empty();
         }
         return report.filter(self -> self.version().equals(AgentSystem.withoutSuffix(version)))
@@ -157,7 +159,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
                     .toList();
             String name = atAgent.stream().map(HealthCheck::node).findFirst().orElse(node.name());
             // The user's limits are not for Nonet's calls.
-            ConsulClient servers = cluster.isRehearsing() ? cluster.consul() : consul;
+            ConsulClient servers = ClusterCredentials.of(cluster).isRehearsing() ? cluster.consul() : consul;
             Set<String> atServers = servers.with(Consistency.CONSISTENT).health().node(name).stream()
                     .filter(HealthCheck::isPassing)
                     .map(HealthCheck::checkId)
@@ -175,7 +177,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
             return Optional.of("cannot read its checks afterwards: " + e.getMessage())
-                    .filter(any -> !cluster.isRehearsing() || !Readiness.isRefusal(e));
+                    .filter(any -> !ClusterCredentials.of(cluster).isRehearsing() || !Readiness.isRefusal(e));
         }
     }
 

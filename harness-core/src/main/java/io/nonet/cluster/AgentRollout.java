@@ -35,10 +35,10 @@ public final class AgentRollout {
         this.cluster = cluster;
         this.procedure = new Procedure(cluster);
         Map<String, String> byNode = new HashMap<>();
-        cluster.machines().forEach(machine -> byNode.put(machine.node().name(), machine.address()));
+        Machine.all(cluster).forEach(machine -> byNode.put(machine.node().name(), machine.address()));
         // No file of an agent has the subnet, so any around the addresses will do.
         this.addresses = new Addresses(
-                Subnet.parse(cluster.machines().get(0).address().replaceFirst("\\d+\\.\\d+$", "0.0/16")), byNode);
+                Subnet.parse(Machine.all(cluster).get(0).address().replaceFirst("\\d+\\.\\d+$", "0.0/16")), byNode);
     }
 
     /**
@@ -50,7 +50,7 @@ public final class AgentRollout {
     public void begin(WrittenFiles today) {
         Map<NodeSpec, Map<String, NodeFiles.Text>> launched = Parallel.byItem(
                 cluster.topology().nodes(), node -> render(WrittenFiles.asLaunched(cluster.topology()), node));
-        cluster.follow(today);
+        ClusterClients.of(cluster).follow(today);
         if (cluster.topology().agents().stream().noneMatch(today::areUsers)) {
             return;
         }
@@ -59,7 +59,7 @@ public final class AgentRollout {
             if (cluster.topology().hasConsul() && today.hasAcls(Agent.CONSUL)) {
                 new ConsulControl(cluster).createMissingTokens();
             }
-            Parallel.forEach(cluster.machines(), machine -> {
+            Parallel.forEach(Machine.all(cluster), machine -> {
                 stopAndForget(machine, today);
                 replace(
                         machine,
@@ -71,8 +71,8 @@ public final class AgentRollout {
                         "cannot restart the tasks' proxy",
                         List.of("sh", "-c", "[ ! -d /etc/service/plain-api ] || sv term /etc/service/plain-api"));
             });
-            cluster.systems().forEach(this::start);
-            cluster.readiness().recover(Procedure.LIMIT);
+            AgentSystem.all(cluster).forEach(this::start);
+            Readiness.of(cluster).recover(Procedure.LIMIT);
         });
     }
 
@@ -80,7 +80,7 @@ public final class AgentRollout {
         for (Agent agent : cluster.topology().agents()) {
             if (machine.node().runs(agent)) {
                 machine.services().killAndKeepDown(Service.of(agent));
-                cluster.reports().forget(machine.node(), agent);
+                ClusterParts.of(cluster).reports().forget(machine.node(), agent);
                 String folder = "/var/lib/" + agent.label();
                 // Consul keeps with each service the token that has registered it.
                 String forget = today.movesServerPorts(agent)
@@ -101,14 +101,14 @@ public final class AgentRollout {
     /** Servers first, since a client that finds none waits long before it tries again. */
     private void start(AgentSystem system) {
         Parallel.forEach(
-                system.servers(), node -> cluster.machine(node).services().start(system.service()));
+                system.servers(), node -> Machine.of(cluster, node).services().start(system.service()));
         procedure.requireNone(system.agent().title() + "'s servers answer", () -> system.servers().stream()
                 .filter(server -> !system.answers(server))
                 .findFirst()
                 .map(server ->
-                        server.name() + " does not. " + Boot.endOfLog(cluster.machine(server), system.service())));
+                        server.name() + " does not. " + Boot.endOfLog(Machine.of(cluster, server), system.service())));
         Runnable clients = () -> Parallel.forEach(
-                system.agents(), node -> cluster.machine(node).services().start(system.service()));
+                system.agents(), node -> Machine.of(cluster, node).services().start(system.service()));
         if (system.agent() == Agent.CONSUL) {
             clients.run();
         }
@@ -124,13 +124,13 @@ public final class AgentRollout {
 
     /** From now on the cluster should have the ACLs and tokens of these files. */
     public void aimAt(WrittenFiles files) {
-        cluster.follow(files);
+        ClusterClients.of(cluster).follow(files);
     }
 
     /** Makes the operator's token and the agents' stand-ins exist, as far as the servers have ACLs by now. Safe to repeat. */
     public void createTokens(AgentSystem system) {
         try {
-            if (cluster.areUsersFiles(system.agent())) {
+            if (ClusterCredentials.of(cluster).areUsersFiles(system.agent())) {
                 system.restoreTokens();
             }
         } catch (ClientException notYet) {
@@ -145,10 +145,10 @@ public final class AgentRollout {
      * @param from the files that the agent has now
      */
     public void prepare(NodeSpec node, Agent agent, WrittenFiles from, WrittenFiles to) {
-        Machine machine = cluster.machine(node);
+        Machine machine = Machine.of(cluster, node);
         String version = to.topology().versions(to.topology().node(node.name())).of(agent);
         if (!version.equals(cluster.topology().versions(node).of(agent))) {
-            cluster.place().require(Capability.UPGRADES);
+            ClusterParts.of(cluster).provisioner().place().require(Capability.UPGRADES);
             machine.install(agent, version);
             machine.write(
                     MachineFiles.upgrade(
@@ -158,7 +158,7 @@ public final class AgentRollout {
                             .stream()
                             .filter(file -> file.path().equals(NodeFiles.ENVIRONMENT))
                             .toList());
-            cluster.recordUpgrade(node, agent, version);
+            ClusterParts.of(cluster).recordUpgrade(node, agent, version);
         }
         replace(
                 machine,
@@ -209,12 +209,12 @@ public final class AgentRollout {
         return files.render(node, addresses, new NodeFiles.Secrets() {
             @Override
             public String gossipKey(Agent whose) {
-                return cluster.directory().readGossipKey(whose).orElseThrow();
+                return ClusterDirectory.of(cluster).readGossipKey(whose).orElseThrow();
             }
 
             @Override
             public String token(String name) {
-                return cluster.token(name);
+                return ClusterCredentials.of(cluster).token(name);
             }
         });
     }

@@ -62,6 +62,27 @@ public class AgentSystem {
     }
 
     /**
+     * Consul as a whole.
+     *
+     * @throws EnvironmentUnusableException if the cluster has none
+     */
+    public static AgentSystem consul(Cluster cluster) {
+        ClusterParts.of(cluster).requireConsul();
+        return new AgentSystem(cluster, Agent.CONSUL);
+    }
+
+    public static AgentSystem nomad(Cluster cluster) {
+        return new AgentSystem(cluster, Agent.NOMAD);
+    }
+
+    /** Consul, if the cluster has that, and Nomad. */
+    public static List<AgentSystem> all(Cluster cluster) {
+        return cluster.topology().agents().stream()
+                .map(agent -> new AgentSystem(cluster, agent))
+                .toList();
+    }
+
+    /**
      * A copy that waits for no agent that is known to be out of reach. In {@link #answers}, {@link #votes} and the search for leaders and
      * followers, such an agent counts as silent at once.
      *
@@ -85,12 +106,13 @@ public class AgentSystem {
 
     /** Whether a member counts as there. After a graceful restart, gossip may show one as leaving for ever, which harms nobody. */
     boolean counts(Member member) {
-        return member.isAlive() || (cluster.isRehearsing() && member.status() == MemberStatus.LEAVING);
+        return member.isAlive()
+                || (ClusterCredentials.of(cluster).isRehearsing() && member.status() == MemberStatus.LEAVING);
     }
 
     /** Whether the user's files decide what its agents tell Nonet. */
     boolean mayRefuse() {
-        return cluster.isRehearsing();
+        return ClusterCredentials.of(cluster).isRehearsing();
     }
 
     AgentControl control() {
@@ -126,7 +148,7 @@ public class AgentSystem {
 
     /** Where the host reaches the agent on a node, whose machine exists. */
     public URI url(NodeSpec node) {
-        return control.url(cluster.machine(node));
+        return control.url(Machine.of(cluster, node));
     }
 
     /**
@@ -138,7 +160,7 @@ public class AgentSystem {
             return true;
         }
         // If another process has restarted the machine, this finds its new ports for the next call.
-        cluster.findMachine(node).ifPresent(Machine::isUp);
+        Machine.find(cluster, node).ifPresent(Machine::isUp);
         return false;
     }
 
@@ -217,7 +239,7 @@ public class AgentSystem {
      * @throws EnvironmentUnusableException if {@link Operations} refuses it
      */
     public void restart(NodeSpec node) {
-        cluster.operations().requireRestartable(this, List.of(node));
+        Operations.of(cluster).requireRestartable(this, List.of(node));
         restartAnyway(node);
     }
 
@@ -231,7 +253,7 @@ public class AgentSystem {
 
     /** Whether the agent on a node answers, and no fault stands against its restart. */
     boolean canRestart(NodeSpec node) {
-        return cluster.operations().faultAgainstRestart(node, agent).isEmpty() && answers(node);
+        return Operations.of(cluster).faultAgainstRestart(node, agent).isEmpty() && answers(node);
     }
 
     /** For a step that must be taken whatever it costs, such as one that undoes another. */
@@ -300,7 +322,7 @@ public class AgentSystem {
     }
 
     private boolean isHidden(NodeSpec server) {
-        List<RecordedFault> faults = cluster.directory().readFaults();
+        List<RecordedFault> faults = ClusterDirectory.of(cluster).readFaults();
         return faults.stream().anyMatch(fault -> fault.silences(Link.HOST, server, service()))
                 && faults.stream().noneMatch(fault -> fault.breaks(server, service()));
     }
@@ -329,7 +351,7 @@ public class AgentSystem {
                     List<NodeSpec> silent = new ArrayList<>();
                     Parallel.byItem(asked, node -> leaderSeenBy(node, limit)).forEach((node, seen) -> {
                         answers.put(node, seen.words());
-                        cluster.seenLeaders.add(Map.entry(agent, seen.words()));
+                        ClusterParts.of(cluster).seenLeaders.add(Map.entry(agent, seen.words()));
                         if (seen.isTimeout()) {
                             silent.add(node);
                         }
@@ -371,7 +393,7 @@ public class AgentSystem {
     /** The server at an address with a port; empty if it is not one of the cluster's. */
     Optional<NodeSpec> serverAt(String address) {
         return servers().stream()
-                .filter(server -> cluster.findMachine(server)
+                .filter(server -> Machine.find(cluster, server)
                         .filter(machine -> address.startsWith(machine.address() + ":"))
                         .isPresent())
                 .findFirst();
@@ -379,7 +401,7 @@ public class AgentSystem {
 
     /** The time limit for data that the agent on a node has in memory; longer on a slow host. */
     Duration shortLimit(NodeSpec node) {
-        return cluster.findMachine(node)
+        return Machine.find(cluster, node)
                 .map(Machine::hostSpeed)
                 .orElse(HostSpeed.USUAL)
                 .stretch(SHORT_LIMIT);
@@ -418,7 +440,7 @@ public class AgentSystem {
 
     /** The same for the agents on these nodes. */
     public AgentTimers timers(List<NodeSpec> nodes) {
-        return cluster.reports().timers(this, nodes);
+        return ClusterParts.of(cluster).reports().timers(this, nodes);
     }
 
     /** The Raft state of a server, as the server reports it. */
@@ -452,7 +474,7 @@ public class AgentSystem {
 
     /** With ACLs, creates again those of Nonet's tokens that were deleted, with the same secrets. Needs a leader, and all agents. */
     public void restoreTokens() {
-        if (cluster.hasAcls(agent)) {
+        if (ClusterCredentials.of(cluster).hasAcls(agent)) {
             control.createTokens();
         }
     }

@@ -18,7 +18,7 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
 
     void run() {
-        Machine machine = cluster.machine(node);
+        Machine machine = Machine.of(cluster, node);
         AgentRestart restart = new AgentRestart(cluster, node, agent, limit);
         if (cluster.topology().versions(node).of(agent).equals(version)
                 && restart.report().map(Self::version).equals(Optional.of(AgentSystem.withoutSuffix(version)))) {
@@ -28,7 +28,7 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
         machine.write(MachineFiles.upgrade(
                 agent, version, path -> machine.run(COMMAND_LIMIT, "cannot read " + path, List.of("cat", path))));
         // Before the restart: from now on the agent starts with the new version, even if this process is killed.
-        restart.upgrade(() -> cluster.recordUpgrade(node, agent, version));
+        restart.upgrade(() -> ClusterParts.of(cluster).recordUpgrade(node, agent, version));
         if (cluster.topology().acl()
                 && cluster.topology().connect()
                 && VersionFacts.SIDECARS_GET_NO_TOKEN.holdsIn(cluster.topology())) {

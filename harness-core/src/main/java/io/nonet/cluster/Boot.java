@@ -76,7 +76,7 @@ final class Boot {
         } catch (NotReadyException e) {
             Duration extended = extendable ? onThisHost(limit) : limit;
             if (extendable && silentAgents() == 0) {
-                extended = cluster.readiness().withSlack(extended);
+                extended = Readiness.of(cluster).withSlack(extended);
             }
             if (extended.minus(limit).toSeconds() == 0) {
                 throw e;
@@ -92,8 +92,8 @@ final class Boot {
                 phase("vault", deadline, this::openVault);
             }
             phase("agents", deadline, this::awaitAgents);
-            phase("gossip", deadline, cluster.readiness()::awaitGossip);
-            phase("ready", deadline, cluster.readiness()::await);
+            phase("gossip", deadline, Readiness.of(cluster)::awaitGossip);
+            phase("ready", deadline, Readiness.of(cluster)::await);
         } catch (NotReadyException e) {
             // Names the whole limit: each phase knows only the time that was left for it.
             throw new NotReadyException(cluster.name(), limit, e.problems());
@@ -134,14 +134,14 @@ final class Boot {
             throw new NotReadyException(
                     cluster.name(),
                     within,
-                    List.of("Vault: " + problem.get() + ". " + endOfLog(vault.machine(), Service.VAULT)));
+                    List.of("Vault: " + problem.get() + ". " + endOfLog(Machine.ofVault(cluster), Service.VAULT)));
         }
     }
 
     /** The limit for this host, whose speed a short command measures. */
     private Duration onThisHost(Duration limit) {
         try {
-            Machine machine = cluster.machines().get(0);
+            Machine machine = Machine.all(cluster).get(0);
             machine.exec(Duration.ofSeconds(10), List.of("true"));
             return machine.hostSpeed().stretch(limit);
         } catch (MachineException e) {
@@ -168,19 +168,19 @@ final class Boot {
             List<String> silent = new ArrayList<>(nodes.stream()
                     .filter(node -> !answers(node))
                     .map(node -> node.name() + ": " + firstSilent(node).title() + " does not answer; the machine is "
-                            + (cluster.machine(node).isUp() ? "up" : "down"))
+                            + (Machine.of(cluster, node).isUp() ? "up" : "down"))
                     .toList());
             nodes.stream()
-                    .filter(node -> !answers(node) && cluster.machine(node).isUp())
+                    .filter(node -> !answers(node) && Machine.of(cluster, node).isUp())
                     .filter(node -> !userFiles(node, firstSilent(node)).isEmpty())
                     .findFirst()
                     .ifPresent(node -> silent.add(node.name() + ": it has " + userFiles(node, firstSilent(node)) + ". "
-                            + endOfLog(cluster.machine(node), Service.of(firstSilent(node)))));
+                            + endOfLog(Machine.of(cluster, node), Service.of(firstSilent(node)))));
             silent.addAll(tokenProblems.values());
             if (answering.isEmpty()) {
                 silent.add(
                         "no agent was ever reached, for example "
-                                + cluster.systems().get(0).url(nodes.get(0))
+                                + AgentSystem.all(cluster).get(0).url(nodes.get(0))
                                 + "; if the container engine runs on another host, run Nonet on that host: the ports are published there");
             }
             throw new NotReadyException(cluster.name(), within, silent);
@@ -192,7 +192,7 @@ final class Boot {
      * tokens exist.
      */
     private boolean createTokens() {
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             Agent agent = system.agent();
             if (tokenProblems.containsKey(agent)
                     && system.gossiping().stream().allMatch(node -> answering.contains(name(node, agent)))) {
@@ -217,7 +217,7 @@ final class Boot {
     }
 
     private long silentAgents() {
-        return cluster.systems().stream()
+        return AgentSystem.all(cluster).stream()
                 .flatMap(system -> system.agents().stream().map(node -> name(node, system.agent())))
                 .filter(agent -> !answering.contains(agent))
                 .count();
@@ -229,7 +229,7 @@ final class Boot {
 
     private boolean answers(NodeSpec node) {
         boolean all = true;
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             // Asks every agent, even after one that does not answer, so that the start of each is recorded at once.
             all &= !node.runs(system.agent()) || answers(node, system);
         }
@@ -280,7 +280,7 @@ final class Boot {
                     throw new MachineException(
                             node.name(),
                             "the " + agent.label() + " agent does not start with " + userFiles + ". "
-                                    + endOfLog(cluster.machine(node), Service.of(agent))
+                                    + endOfLog(Machine.of(cluster, node), Service.of(agent))
                                     + "\n  What to do: correct the configuration and launch again.");
                 }
             }
@@ -290,7 +290,7 @@ final class Boot {
     /** Whether the agent is down, or is another process than at the last check: on a busy host it takes seconds to crash. */
     private boolean hasCrashed(NodeSpec node, Agent agent) {
         try {
-            String status = cluster.machine(node).services().status(Service.of(agent));
+            String status = Machine.of(cluster, node).services().status(Service.of(agent));
             // Such as "run: nomad: (pid 9".
             String process = status.startsWith("run:") ? status.replaceFirst("\\).*", "") : "";
             String before = Objects.requireNonNullElse(processes.put(name(node, agent), process), "");

@@ -68,7 +68,7 @@ public final class CertificateRotation {
         if (how == Nomad.RELOAD) {
             arguments.add("--reload");
         }
-        cluster.operations()
+        Operations.of(cluster)
                 .run(
                         UnfinishedOperation.of("rotate certificates", names, arguments),
                         () -> requirePossible(nodes, how),
@@ -81,14 +81,14 @@ public final class CertificateRotation {
             List<NodeSpec> restarted = nodes.stream()
                     .filter(node -> running(node).stream().anyMatch(system -> system.agent() == Agent.NOMAD))
                     .toList();
-            cluster.operations().requireRestartable(cluster.nomadSystem(), restarted);
+            Operations.of(cluster).requireRestartable(AgentSystem.nomad(cluster), restarted);
         }
     }
 
     private void giveAll(List<NodeSpec> nodes, Authority authority, Optional<Duration> lifetime, Nomad how) {
         // A certificate that is meant to expire may do so before the cluster is ready.
         Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent() ? () -> {} : procedure.recovery();
-        List<NodeSpec> inOrder = new ArrayList<>(cluster.nomadSystem().inRollingOrder(nodes));
+        List<NodeSpec> inOrder = new ArrayList<>(AgentSystem.nomad(cluster).inRollingOrder(nodes));
         nodes.stream().filter(node -> !inOrder.contains(node)).forEach(inOrder::add);
         for (NodeSpec node : inOrder) {
             give(node, authority, lifetime.orElse(rest(authority)), how);
@@ -111,7 +111,7 @@ public final class CertificateRotation {
         List<NodeSpec> nodes = cluster.topology().nodes();
         List<String> subjects = new ArrayList<>(Readiness.names(nodes));
         subjects.add("the authority");
-        cluster.operations()
+        Operations.of(cluster)
                 .run(
                         UnfinishedOperation.of("rotate ca", subjects, List.of()),
                         () -> requirePossible(nodes, Nomad.RESTART),
@@ -125,7 +125,8 @@ public final class CertificateRotation {
     /** Creates an authority for the names and the subnet of this cluster. Nobody trusts it yet. */
     public Authority newAuthority(Duration lifetime) {
         // Only the provider knows the subnet of a cluster that this process has launched.
-        Topology placed = cluster.provisioner()
+        Topology placed = ClusterParts.of(cluster)
+                .provisioner()
                 .find(cluster.name())
                 .flatMap(ProvisionedCluster::topology)
                 .orElseGet(cluster::topology);
@@ -135,34 +136,35 @@ public final class CertificateRotation {
     /** Lets all nodes and the operator trust one more authority, and checks that each agent accepts a client of it. */
     public void trust(Authority next) {
         requireNoneFrozen(cluster.topology().nodes());
-        Access access = cluster.directory().read();
+        Access access = ClusterDirectory.of(cluster).read();
         String both = access.caCertificatePem() + next.certificatePem();
-        cluster.recordAccess(new Access(both, access.operator()));
+        ClusterCredentials.of(cluster).recordAccess(new Access(both, access.operator()));
         MutualTls ofNext = MutualTls.client(next.issueToOperator(cluster.topology(), now(), rest(next)), both);
         giveAuthorities("add the new authority to ", both, "accepts the new authority", url -> answers(url, ofNext));
     }
 
     /** Gives all nodes and the operator certificates of an authority, and keeps its key for later ones. */
     public void signBy(Authority next) {
-        cluster.directory().writeAuthority(next);
+        ClusterDirectory.of(cluster).writeAuthority(next);
         renew(cluster.topology().nodes(), Optional.empty(), Nomad.RESTART);
-        cluster.recordAccess(new Access(
-                cluster.directory().read().caCertificatePem(),
-                next.issueToOperator(cluster.topology(), now(), rest(next))));
+        ClusterCredentials.of(cluster)
+                .recordAccess(new Access(
+                        ClusterDirectory.of(cluster).read().caCertificatePem(),
+                        next.issueToOperator(cluster.topology(), now(), rest(next))));
     }
 
     /** Lets all nodes and the operator trust no other authority. */
     public void trustOnly(Authority next) {
-        Access access =
-                new Access(next.certificatePem(), cluster.directory().read().operator());
+        Access access = new Access(
+                next.certificatePem(), ClusterDirectory.of(cluster).read().operator());
         MutualTls only = MutualTls.client(access.operator(), access.caCertificatePem());
         giveAuthorities("remove the old authority from ", next.certificatePem(), "answers", url -> answers(url, only));
-        cluster.recordAccess(access);
+        ClusterCredentials.of(cluster).recordAccess(access);
     }
 
     /** @throws EnvironmentUnusableException if its key was not kept */
     static Authority authority(Cluster cluster) {
-        return cluster.directory()
+        return ClusterDirectory.of(cluster)
                 .readAuthority()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Cluster " + cluster.name()
@@ -174,7 +176,7 @@ public final class CertificateRotation {
     private void giveAuthorities(String verb, String pem, String what, Predicate<URI> works) {
         Runnable recover = procedure.recovery();
         for (NodeSpec node : cluster.topology().nodes()) {
-            cluster.shell(node).asCommand(verb + NodeFiles.CA_FILE, () -> cluster.machine(node)
+            cluster.shell(node).asCommand(verb + NodeFiles.CA_FILE, () -> Machine.of(cluster, node)
                     .write(List.of(new MachineFile(NodeFiles.CA_FILE, pem, NodeFiles.PUBLIC))));
             for (AgentSystem system : running(node)) {
                 hangUp(node, system);
@@ -200,7 +202,7 @@ public final class CertificateRotation {
     }
 
     private void give(NodeSpec node, Authority authority, Duration lifetime, Nomad how) {
-        Machine machine = cluster.machine(node);
+        Machine machine = Machine.of(cluster, node);
         Identity identity = authority.issue(cluster.topology(), node, machine.address(), now(), lifetime);
         cluster.shell(node)
                 .asCommand(
@@ -214,7 +216,7 @@ public final class CertificateRotation {
         Collections.reverse(systems);
         for (AgentSystem system : systems) {
             if (system.agent() == Agent.NOMAD && how == Nomad.RESTART) {
-                cluster.operations().requireRestartable(system, List.of(node));
+                Operations.of(cluster).requireRestartable(system, List.of(node));
                 // Not AgentSystem.restart, which would wait in vain if the certificate has expired by then.
                 cluster.shell(node).asCommand("sv restart /etc/service/nomad", () -> machine.services()
                         .restart(Service.NOMAD));
@@ -237,7 +239,7 @@ public final class CertificateRotation {
     /** One that is down reads its files when it starts, but one that resumes does not. */
     private void requireNoneFrozen(List<NodeSpec> nodes) {
         Parallel.forEach(nodes, node -> running(node).stream()
-                .filter(system -> cluster.machine(node).services().isPaused(system.service()))
+                .filter(system -> Machine.of(cluster, node).services().isPaused(system.service()))
                 .forEach(system -> {
                     throw new EnvironmentUnusableException(
                             system.agent().title() + " on " + node.name()
@@ -252,8 +254,8 @@ public final class CertificateRotation {
     }
 
     private List<AgentSystem> running(NodeSpec node) {
-        Machine machine = cluster.machine(node);
-        return cluster.systems().stream()
+        Machine machine = Machine.of(cluster, node);
+        return AgentSystem.all(cluster).stream()
                 .filter(system -> node.runs(system.agent())
                         && machine.isUp()
                         && machine.services().isRunning(system.service()))
@@ -262,7 +264,7 @@ public final class CertificateRotation {
 
     private void restartIfRunning(NodeSpec node, String service) {
         if (Components.services(cluster.topology(), node).contains(service)
-                && cluster.machine(node).isUp()) {
+                && Machine.of(cluster, node).isUp()) {
             cluster.shell(node).run("sv -w 30 try-restart /etc/service/" + service);
         }
     }

@@ -50,7 +50,7 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
         }
         Procedure procedure = new Procedure(cluster);
         procedure.step("drain " + client.name(), () -> {
-            cluster.directory().addDrained(client.name());
+            ClusterDirectory.of(cluster).addDrained(client.name());
             procedure.require("Nomad accepts the drain", () -> {
                 nodes().drain(registration().id(), how);
                 return true;
@@ -63,7 +63,7 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
 
     /** Returns the clients that were still ineligible. Asks nobody if none was drained. */
     static List<NodeSpec> endAll(Cluster cluster) {
-        List<String> names = cluster.directory().readDrained();
+        List<String> names = ClusterDirectory.of(cluster).readDrained();
         List<NodeSpec> ended = new ArrayList<>();
         for (NodeSpec client : cluster.topology().nomadClients()) {
             if (names.contains(client.name())) {
@@ -78,7 +78,7 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
                 });
             }
         }
-        cluster.directory().forgetDrained();
+        ClusterDirectory.of(cluster).forgetDrained();
         return List.copyOf(ended);
     }
 

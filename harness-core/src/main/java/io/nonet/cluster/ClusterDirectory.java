@@ -65,6 +65,10 @@ public record ClusterDirectory(Path path) {
                 workingDirectory.toAbsolutePath().normalize().resolve(".nonet").resolve(cluster));
     }
 
+    public static ClusterDirectory of(Cluster cluster) {
+        return ClusterParts.of(cluster).directory();
+    }
+
     public Path ca() {
         return path.resolve("ca.pem");
     }

@@ -107,7 +107,7 @@ public record ClusterLauncher(
             Runnable onClose = detached ? () -> {} : () -> destroy(topology.name(), directory);
             new ClusterDifferences(directory).launched(topology);
             recordPlace(topology, directory, timeline);
-            Cluster cluster = new Cluster(topology, provisioner, machines, directory, timeline, onClose);
+            Cluster cluster = new ClusterParts(topology, provisioner, machines, directory, timeline, onClose).cluster();
             try {
                 new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
                 SettingsCheck.run(cluster);
@@ -232,7 +232,8 @@ public record ClusterLauncher(
                         "Only leftovers of cluster " + found.name() + " exist; its topology is unknown.",
                         "Remove them: nonet down --name " + found.name() + "."));
         recordPlace(topology, directory(found), timeline);
-        return new Cluster(topology, provisioner, found.machines(), directory(found), timeline, () -> {});
+        return new ClusterParts(topology, provisioner, found.machines(), directory(found), timeline, () -> {})
+                .cluster();
     }
 
     /**

@@ -59,7 +59,7 @@ record ConsulControl(Cluster cluster) implements AgentControl {
 
     @Override
     public void join(NodeSpec node, NodeSpec other) {
-        cluster.consul(node).agent().join(cluster.machine(other).address());
+        cluster.consul(node).agent().join(Machine.of(cluster, other).address());
     }
 
     @Override
@@ -86,14 +86,14 @@ record ConsulControl(Cluster cluster) implements AgentControl {
     @Override
     public void createTokens() {
         createMissingTokens();
-        if (cluster.areUsersFiles(Agent.CONSUL)) {
+        if (ClusterCredentials.of(cluster).areUsersFiles(Agent.CONSUL)) {
             return;
         }
         // An agent whose token was refused registers nothing more for up to 30 s, unless its token changes.
         Parallel.forEach(gossiping(), node -> {
             ConsulAcl agent = cluster.consul(node).acl();
             agent.setAgentToken("");
-            agent.setAgentToken(cluster.token(TokenNames.of(Agent.CONSUL, node)));
+            agent.setAgentToken(ClusterCredentials.of(cluster).token(TokenNames.of(Agent.CONSUL, node)));
         });
     }
 
@@ -103,10 +103,13 @@ record ConsulControl(Cluster cluster) implements AgentControl {
 
     /** A snapshot of another of Nonet's clusters has tokens with the same names, and other secrets. */
     void createUnknownTokens() {
-        for (String name : cluster.consulTokens().keySet()) {
+        for (String name : ClusterCredentials.of(cluster).consulTokens().keySet()) {
             if (!name.equals(TokenNames.ANONYMOUS)) {
                 try {
-                    cluster.consul().withToken(cluster.token(name)).acl().self();
+                    cluster.consul()
+                            .withToken(ClusterCredentials.of(cluster).token(name))
+                            .acl()
+                            .self();
                 } catch (ApiException unknown) {
                     createToken(name);
                 }
@@ -116,22 +119,26 @@ record ConsulControl(Cluster cluster) implements AgentControl {
 
     private void createToken(String name) {
         ConsulAcl acl = cluster.consul().acl();
-        String rules = requireNonNull(cluster.consulTokens().get(name));
+        String rules =
+                requireNonNull(ClusterCredentials.of(cluster).consulTokens().get(name));
         if (name.equals(TokenNames.ANONYMOUS)) {
             acl.allowAnonymous(TokenNames.inConsul(name), rules);
         } else {
-            acl.createToken(TokenNames.inConsul(name), rules, cluster.token(name));
+            acl.createToken(
+                    TokenNames.inConsul(name),
+                    rules,
+                    ClusterCredentials.of(cluster).token(name));
         }
     }
 
     /** The anonymous token always exists, and counts as missing without its policy. */
     private List<String> missingTokens() {
-        if (!cluster.hasAcls(Agent.CONSUL)) {
+        if (!ClusterCredentials.of(cluster).hasAcls(Agent.CONSUL)) {
             return List.of();
         }
         ConsulAcl acl = cluster.consul().acl();
         Collection<String> existing = acl.tokens().values();
-        return cluster.consulTokens().keySet().stream()
+        return ClusterCredentials.of(cluster).consulTokens().keySet().stream()
                 .filter(name -> !(name.equals(TokenNames.ANONYMOUS) ? acl.anonymousPolicies() : existing)
                         .contains(TokenNames.inConsul(name)))
                 .toList();
@@ -139,12 +146,12 @@ record ConsulControl(Cluster cluster) implements AgentControl {
 
     @Override
     public List<Readiness.Condition> conditions() {
-        if (cluster.isRehearsing()) {
-            return List.of(() -> Readiness.gossipProblems(cluster.consulSystem()), this::keyValueProblems);
+        if (ClusterCredentials.of(cluster).isRehearsing()) {
+            return List.of(() -> Readiness.gossipProblems(AgentSystem.consul(cluster)), this::keyValueProblems);
         }
         return List.of(
                 this::tokenProblems,
-                () -> Readiness.gossipProblems(cluster.consulSystem()),
+                () -> Readiness.gossipProblems(AgentSystem.consul(cluster)),
                 this::keyValueProblems,
                 this::meshProblems);
     }

@@ -36,7 +36,7 @@ record ConsulReset(Cluster cluster) {
         });
         List<String> nodes =
                 consul.catalog().nodes().stream().map(CatalogNode::name).toList();
-        cluster.exposures().removeAll(nodes);
+        ClusterParts.of(cluster).exposures().removeAll(nodes);
         nodes.stream()
                 .filter(node -> cluster.topology().nodes().stream()
                         .noneMatch(own -> own.name().equals(node)))

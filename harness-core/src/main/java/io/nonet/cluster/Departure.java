@@ -28,14 +28,14 @@ record Departure(Cluster cluster, NodeSpec node) {
     }
 
     private boolean isAt(String addressAndPort, NodeSpec server) {
-        return cluster.findMachine(server)
+        return Machine.find(cluster, server)
                 .filter(machine -> addressAndPort.startsWith(machine.address() + ":"))
                 .isPresent();
     }
 
     /** Moves a client's tasks to others, for up to 30 s. */
     void drain() {
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         if (node.is(Role.NOMAD_CLIENT) && nomad.answers(node) && Reachability.hasLeader(cluster, nomad, node)) {
             nomad.selfDeclaredLeader().ifPresent(leader -> cluster.nomad(leader)
                     .nodes()
@@ -48,10 +48,10 @@ record Departure(Cluster cluster, NodeSpec node) {
     /** Lets those agents leave that can. The others then know at once that they are gone, and accept another address for the name. */
     void leave() {
         NodeShell shell = cluster.shell(node);
-        if (canLeave(cluster.nomadSystem())) {
+        if (canLeave(AgentSystem.nomad(cluster))) {
             leaveNomad();
         }
-        if (cluster.topology().hasConsul() && canLeave(cluster.consulSystem())) {
+        if (cluster.topology().hasConsul() && canLeave(AgentSystem.consul(cluster))) {
             shell.asCommand("consul leave", () -> {
                 shell.unrecorded("sv once /etc/service/consul");
                 cluster.consul(node).withCallTimeout(Procedure.LIMIT).agent().leave();
@@ -63,12 +63,12 @@ record Departure(Cluster cluster, NodeSpec node) {
         NodeShell shell = cluster.shell(node);
         shell.run("echo '{\"leave_on_interrupt\": true}' >" + LEAVING);
         try {
-            cluster.nomadSystem().restartAnyway(node);
+            AgentSystem.nomad(cluster).restartAnyway(node);
         } finally {
             shell.unrecorded("rm " + LEAVING);
         }
         shell.attempt("sv once /etc/service/nomad && sv interrupt /etc/service/nomad");
-        new Procedure(cluster).await("Nomad on " + node.name() + " has left", () -> !cluster.machine(node)
+        new Procedure(cluster).await("Nomad on " + node.name() + " has left", () -> !Machine.of(cluster, node)
                 .services()
                 .isRunning(Service.NOMAD));
     }
@@ -79,11 +79,11 @@ record Departure(Cluster cluster, NodeSpec node) {
      * only when it next compares Raft with gossip, which it does once a minute.
      */
     void rejoinNomad() {
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         if (!node.is(Role.NOMAD_SERVER)) {
             return;
         }
-        String address = cluster.machine(node).address();
+        String address = Machine.of(cluster, node).address();
         Supplier<Optional<String>> missing = () -> nomad.selfDeclaredLeader()
                 .filter(leader -> member(nomad, leader)
                         .filter(one -> one.isAlive() && one.address().equals(address))
@@ -111,12 +111,12 @@ record Departure(Cluster cluster, NodeSpec node) {
 
     /** Does nothing if the machine is off or gone. */
     void powerOff() {
-        cluster.findMachine(node).filter(Machine::isUp).ifPresent(machine -> {
+        Machine.find(cluster, node).filter(Machine::isUp).ifPresent(machine -> {
             new Procedure(cluster).step("switch " + node.name() + " off", machine::powerOff);
             cluster.timeline().record(new Observation.NodeState(node.name(), Optional.empty(), Observation.State.DOWN));
         });
         // A container whose power was cut is only paused.
-        cluster.findMachine(node).ifPresent(Machine::powerOff);
+        Machine.find(cluster, node).ifPresent(Machine::powerOff);
     }
 
     /**
@@ -125,7 +125,7 @@ record Departure(Cluster cluster, NodeSpec node) {
      * @param returns whether one will come with its name and its address, so that Nomad's gossip need not forget it
      */
     void forget(boolean returns) {
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             if (node.runs(system.agent()) && system.servers().stream().anyMatch(system::answers)) {
                 new Procedure(cluster).findLeader(system).ifPresent(leader -> {
                     if (system.agent() == Agent.CONSUL) {

@@ -125,7 +125,7 @@ final class DnsEndpoints {
 
     /** Empty if the agent does not answer, or a fault cuts it off from this host. */
     private Optional<byte[]> ask(NodeSpec node, String protocol, byte[] query) {
-        if (cluster.directory().readFaults().stream()
+        if (ClusterDirectory.of(cluster).readFaults().stream()
                 .anyMatch(fault -> fault.silences(Link.HOST, node, Service.CONSUL))) {
             return Optional.empty();
         }
@@ -138,7 +138,7 @@ final class DnsEndpoints {
                 HexFormat.of().formatHex(query));
         try {
             return Optional.of(
-                    HexFormat.of().parseHex(cluster.machine(node).run(LIMIT, "cannot ask its DNS", command)));
+                    HexFormat.of().parseHex(Machine.of(cluster, node).run(LIMIT, "cannot ask its DNS", command)));
         } catch (MachineException e) {
             return Optional.empty();
         }

@@ -76,7 +76,7 @@ public final class Endpoint {
         if (agent != Agent.CONSUL) {
             throw new IllegalStateException(this + " has no DNS; use cluster.consulEndpoint");
         }
-        return cluster.dns().of(node);
+        return ClusterParts.of(cluster).dns().of(node);
     }
 
     /** The operator's ACL token, which may do everything; empty without ACLs. */
@@ -86,45 +86,46 @@ public final class Endpoint {
 
     /** Presents the operator's certificate, and trusts only this cluster. */
     public SSLContext sslContext() {
-        return cluster.tls().sslContext();
+        return ClusterCredentials.of(cluster).tls().sslContext();
     }
 
     public X509KeyManager keyManager() {
-        return cluster.tls().keyManager();
+        return ClusterCredentials.of(cluster).tls().keyManager();
     }
 
     public X509TrustManager trustManager() {
-        return cluster.tls().trustManager();
+        return ClusterCredentials.of(cluster).tls().trustManager();
     }
 
     /** The CA's certificate in PEM. */
     public Path caFile() {
-        return cluster.directory().ca();
+        return ClusterDirectory.of(cluster).ca();
     }
 
     /** The client's certificate in PEM. */
     public Path certificateFile() {
-        return cluster.directory().certificate();
+        return ClusterDirectory.of(cluster).certificate();
     }
 
     /** The client's key in PEM, as PKCS#8 without a password. */
     public Path keyFile() {
-        return cluster.directory().key();
+        return ClusterDirectory.of(cluster).key();
     }
 
     /** Writes the client's certificate and key as PKCS#12, and returns the file. */
     public Path keyStore() {
         return write(
-                cluster.directory().keyStore(),
-                BrowserCertificate.of(cluster.name(), cluster.directory().read(), STORE_PASSWORD)
+                ClusterDirectory.of(cluster).keyStore(),
+                BrowserCertificate.of(
+                                cluster.name(), ClusterDirectory.of(cluster).read(), STORE_PASSWORD)
                         .file());
     }
 
     /** Writes the CA's certificate as PKCS#12, and returns the file. Java also opens it as the type JKS. */
     public Path trustStore() {
         return write(
-                cluster.directory().trustStore(),
-                Pkcs12.trusting(cluster.directory().read().caCertificatePem(), STORE_PASSWORD.toCharArray()));
+                ClusterDirectory.of(cluster).trustStore(),
+                Pkcs12.trusting(ClusterDirectory.of(cluster).read().caCertificatePem(), STORE_PASSWORD.toCharArray()));
     }
 
     /** The password of both stores, and of the key. */
@@ -134,7 +135,7 @@ public final class Endpoint {
 
     private Path write(Path file, byte[] store) {
         synchronized (cluster) {
-            cluster.directory().write(file, store);
+            ClusterDirectory.of(cluster).write(file, store);
         }
         return file;
     }

@@ -61,7 +61,8 @@ public final class Evidence {
         List<String> faults = new ArrayList<>(known);
         faults.addAll(RecentFaults.of(timeline.snapshot(), activeFaults(cluster), timeline.nanos()));
         ClusterState state = StateReader.read(cluster);
-        Redaction redaction = timeline.redaction().and(cluster.directory().secrets());
+        Redaction redaction =
+                timeline.redaction().and(ClusterDirectory.of(cluster).secrets());
         List<Allocation> worst = state.worstFirst().stream()
                 .limit(TaskFolder.MOST_ALLOCATIONS)
                 .map(ClusterState.Scoped::value)
@@ -75,7 +76,7 @@ public final class Evidence {
 
     private static List<RecordedFault> activeFaults(Cluster cluster) {
         try {
-            return cluster.directory().readFaults();
+            return ClusterDirectory.of(cluster).readFaults();
         } catch (EnvironmentUnusableException e) {
             // The timeline has those of this run.
             return List.of();
@@ -104,7 +105,7 @@ public final class Evidence {
                 cluster.topology().nodes(),
                 node -> collect(
                         cluster.topology(),
-                        cluster.machine(node),
+                        Machine.of(cluster, node),
                         folder,
                         cluster.timeline().redaction()));
     }

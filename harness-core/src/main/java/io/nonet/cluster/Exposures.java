@@ -79,12 +79,17 @@ final class Exposures {
         return gateways()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Cannot expose " + name + ": the nodes of a cluster on "
-                                + cluster.place().name() + " have no way to this host's ports and containers.",
+                                + ClusterParts.of(cluster).provisioner().place().name()
+                                + " have no way to this host's ports and containers.",
                         "Run this test on Docker, or run " + name + " as a job in the cluster."));
     }
 
     private Optional<Gateways> gateways() {
-        return cluster.provisioner().nodes().filter(Gateways.class::isInstance).map(Gateways.class::cast);
+        return ClusterParts.of(cluster)
+                .provisioner()
+                .nodes()
+                .filter(Gateways.class::isInstance)
+                .map(Gateways.class::cast);
     }
 
     private IllegalArgumentException inUse(String name, String why) {

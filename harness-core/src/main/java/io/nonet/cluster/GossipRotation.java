@@ -60,7 +60,7 @@ public final class GossipRotation {
     public void requireAllMembers() {
         List<NodeSpec> away = away();
         if (!away.isEmpty()) {
-            cluster.operations()
+            Operations.of(cluster)
                     .refuse(
                             system.agent().title() + " is away on " + String.join(", ", Readiness.names(away))
                                     + ", and cannot come back without the new key.",
@@ -72,7 +72,7 @@ public final class GossipRotation {
     /** All three steps, by the rules of {@link Operations}. It is refused while a member is {@link #away}. */
     public void run() {
         String agent = system.agent().label();
-        cluster.operations()
+        Operations.of(cluster)
                 .run(
                         UnfinishedOperation.of(
                                 "rotate gossip", List.of(system.agent().title()), List.of("--agent", agent)),
@@ -92,15 +92,15 @@ public final class GossipRotation {
     /** Lets them send with it. It also goes into their configuration, which counts if one loses its data. */
     public void use() {
         change("use", "NEW_KEY", keyring -> keyring.use(key));
-        if (cluster.directory().readGossipKey(system.agent()).isPresent()) {
-            cluster.directory().writeGossipKey(system.agent(), key);
+        if (ClusterDirectory.of(cluster).readGossipKey(system.agent()).isPresent()) {
+            ClusterDirectory.of(cluster).writeGossipKey(system.agent(), key);
         }
         String path = system.agent() == Agent.CONSUL ? NodeFiles.CONSUL : NodeFiles.NOMAD;
         procedure.step(
                 "set encrypt to NEW_KEY in " + path + " of each member",
-                () -> Parallel.forEach(
-                        system.gossiping(),
-                        node -> cluster.findMachine(node).filter(Machine::isUp).ifPresent(machine -> {
+                () -> Parallel.forEach(system.gossiping(), node -> Machine.find(cluster, node)
+                        .filter(Machine::isUp)
+                        .ifPresent(machine -> {
                             String text = cluster.shell(node)
                                     .unrecorded("cat " + path)
                                     .replaceFirst("(\"encrypt\"\\s*:\\s*\")[^\"]*", "$1" + key);

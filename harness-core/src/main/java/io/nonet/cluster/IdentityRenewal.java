@@ -28,7 +28,7 @@ final class IdentityRenewal {
     /** Only warns if it fails, since the clients work for now. */
     static void run(Cluster cluster) {
         List<NodeSpec> clients = withIdentities(cluster.topology()).stream()
-                .filter(cluster.nomadSystem()::answers)
+                .filter(AgentSystem.nomad(cluster)::answers)
                 .toList();
         if (clients.isEmpty()) {
             return;

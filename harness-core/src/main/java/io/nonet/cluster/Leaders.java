@@ -34,27 +34,27 @@ public final class Leaders {
     }
 
     public NodeSpec consul() {
-        return cluster.consulSystem().leader();
+        return AgentSystem.consul(cluster).leader();
     }
 
     public NodeSpec consul(List<NodeSpec> servers) {
-        return cluster.consulSystem().leader(servers);
+        return AgentSystem.consul(cluster).leader(servers);
     }
 
     public NodeSpec nomad() {
-        return cluster.nomadSystem().leader();
+        return AgentSystem.nomad(cluster).leader();
     }
 
     public NodeSpec nomad(List<NodeSpec> servers) {
-        return cluster.nomadSystem().leader(servers);
+        return AgentSystem.nomad(cluster).leader(servers);
     }
 
     public NodeSpec consulOfMost() {
-        return cluster.consulSystem().majorityLeader();
+        return AgentSystem.consul(cluster).majorityLeader();
     }
 
     public NodeSpec nomadOfMost() {
-        return cluster.nomadSystem().majorityLeader();
+        return AgentSystem.nomad(cluster).majorityLeader();
     }
 
     /**
@@ -65,21 +65,21 @@ public final class Leaders {
      *     active faults leave no quorum
      */
     public NodeSpec awaitConsulOtherThan(NodeSpec old) {
-        return awaitOther(cluster.consulSystem(), old, procedure::usualLimit);
+        return awaitOther(AgentSystem.consul(cluster), old, procedure::usualLimit);
     }
 
     /** The same with another time limit. */
     public NodeSpec awaitConsulOtherThan(NodeSpec old, Duration limit) {
-        return awaitOther(cluster.consulSystem(), old, () -> limit);
+        return awaitOther(AgentSystem.consul(cluster), old, () -> limit);
     }
 
     /** The same for Nomad. */
     public NodeSpec awaitNomadOtherThan(NodeSpec old) {
-        return awaitOther(cluster.nomadSystem(), old, procedure::usualLimit);
+        return awaitOther(AgentSystem.nomad(cluster), old, procedure::usualLimit);
     }
 
     public NodeSpec awaitNomadOtherThan(NodeSpec old, Duration limit) {
-        return awaitOther(cluster.nomadSystem(), old, () -> limit);
+        return awaitOther(AgentSystem.nomad(cluster), old, () -> limit);
     }
 
     private NodeSpec awaitOther(AgentSystem system, NodeSpec old, Supplier<Duration> limitToAsk) {
@@ -120,7 +120,8 @@ public final class Leaders {
             throw new IllegalArgumentException(
                     node.name() + " is no " + name + " server, so it has never led " + name + advice);
         }
-        if (!cluster.seenLeaders.contains(Map.entry(system.agent(), node.name())) && !hasLedByItsLog(system, node)) {
+        if (!ClusterParts.of(cluster).seenLeaders.contains(Map.entry(system.agent(), node.name()))
+                && !hasLedByItsLog(system, node)) {
             throw new IllegalArgumentException(node.name() + " has not led " + name
                     + " during this test, so no election" + " is needed for another leader" + advice);
         }
@@ -130,7 +131,7 @@ public final class Leaders {
     private boolean hasLedByItsLog(AgentSystem system, NodeSpec node) {
         Timeline timeline = cluster.timeline();
         Instant start = timeline.instant().minusNanos(timeline.nanos());
-        String log = cluster.findMachine(node)
+        String log = Machine.find(cluster, node)
                 .map(machine -> machine.log(system.service(), LOG_LINES))
                 .orElse("");
         boolean leads = false;

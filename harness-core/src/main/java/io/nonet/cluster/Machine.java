@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -18,6 +20,61 @@ import java.util.function.Consumer;
  * {@link MachineException}.
  */
 public interface Machine {
+    /**
+     * The machine of a node.
+     *
+     * @throws io.nonet.topology.TopologyException if there is no such node; the message lists the nodes
+     * @throws MachineException if the machine no longer exists
+     */
+    static Machine of(Cluster cluster, String node) {
+        return find(cluster, cluster.topology().node(node))
+                .orElseThrow(() -> new MachineException(
+                        node,
+                        "its machine no longer exists; remove the rest with nonet down --name " + cluster.name()));
+    }
+
+    static Machine of(Cluster cluster, NodeSpec node) {
+        return of(cluster, node.name());
+    }
+
+    /** The machine that runs the cluster's Vault. */
+    static Machine ofVault(Cluster cluster) {
+        return of(cluster, ClusterParts.of(cluster).vaultNode());
+    }
+
+    /** The machine of a node; empty if it no longer exists. */
+    static Optional<Machine> find(Cluster cluster, NodeSpec node) {
+        return ClusterParts.of(cluster).findMachine(node);
+    }
+
+    /** All machines that exist, in node order. */
+    static List<Machine> all(Cluster cluster) {
+        return cluster.topology().nodes().stream()
+                .flatMap(node -> find(cluster, node).stream())
+                .toList();
+    }
+
+    /** The machines that are off, in node order. */
+    static List<Machine> allOff(Cluster cluster) {
+        return Parallel.byItem(all(cluster), Machine::isUp).entrySet().stream()
+                .filter(isUp -> !isUp.getValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The longest {@linkplain #roundTrip round trip} to a machine. */
+    static Duration longestRoundTrip(Cluster cluster) {
+        return all(cluster).stream()
+                .map(Machine::roundTrip)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** The sum of all machines' {@linkplain #timeStalled stalls}. While it grows, a late answer says nothing about the cluster. */
+    static Duration totalTimeStalled(Cluster cluster) {
+        return all(cluster).stream().map(Machine::timeStalled).reduce(Duration.ZERO, Duration::plus);
+    }
+
     NodeSpec node();
 
     /** The address by which other nodes reach it. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Adds, removes, replaces and wipes the nodes of a running cluster. Links, certificates, tokens and {@link Cluster#topology} follow. Each
- * method returns once the node's agents answer; wait for {@link Cluster#readiness} before the next change, since a new server has no vote
+ * method returns once the node's agents answer; wait for {@link io.nonet.cluster.Readiness} before the next change, since a new server has no vote
  * at first. While faults are active, call them inside {@code Chaos.following}. The rules of {@link Operations} hold.
  *
  * <p>A {@link TopologyException} or an {@link EnvironmentUnusableException} that refuses a change comes before anything was changed.
@@ -48,7 +48,7 @@ public final class NodeChanges {
     private NodeChanges(Cluster cluster) {
         this.cluster = cluster;
         this.procedure = new Procedure(cluster);
-        this.operations = cluster.operations();
+        this.operations = Operations.of(cluster);
     }
 
     public static NodeChanges on(Cluster cluster) {
@@ -59,7 +59,7 @@ public final class NodeChanges {
     public NodeSpec add(Role role) {
         Topology topology = cluster.topology();
         if (role == Role.CONSUL_SERVER) {
-            var unused = cluster.consulSystem();
+            var unused = AgentSystem.consul(cluster);
         }
         NodeSpec plain = new NodeSpec(role == Role.CONSUL_SERVER ? "consul-0" : role.label() + "-0", role);
         return add(topology.nodes(role).stream()
@@ -82,7 +82,7 @@ public final class NodeChanges {
                 .flatMap(one -> one.subjects().stream())
                 .toList();
         Optional<NodeSpec> unfinished = topology.nodes().stream()
-                .filter(node -> (cluster.findMachine(node).isEmpty() || begun.contains(node.name()))
+                .filter(node -> (Machine.find(cluster, node).isEmpty() || begun.contains(node.name()))
                         && node.runs().equals(like.runs()))
                 .findFirst();
         if (unfinished.isPresent()) {
@@ -175,7 +175,7 @@ public final class NodeChanges {
         if (data == Data.NONE) {
             requireAnotherServer(List.of(node), "Keep its data, or use nonet node wipe to lose it on purpose.");
         } else {
-            var unused = cluster.machine(node);
+            var unused = Machine.of(cluster, node);
         }
         if (cluster.topology().vaultNode().equals(Optional.of(node))) {
             throw runsVault(node);
@@ -228,7 +228,7 @@ public final class NodeChanges {
     private void startWithOldDisk(NodeSpec node, Addresses addresses, Rewiring rewiring) {
         procedure.step("start " + node.name() + " with its old disk at " + addresses.of(node), () -> {
             Machine machine = provisioner().move(cluster.name(), node);
-            cluster.recordMachine(node, Optional.of(machine));
+            ClusterParts.of(cluster).recordMachine(node, Optional.of(machine));
             machine.write(rewiring.files(node, addresses));
             machine.powerOn();
         });
@@ -240,8 +240,9 @@ public final class NodeChanges {
      * configuration, host volumes and Vault's data stay. Wiping all servers of a system leaves it empty.
      */
     public void wipe(List<NodeSpec> nodes) {
-        List<Machine> machines = nodes.stream().map(cluster::machine).toList();
-        List<AgentSystem> emptied = cluster.systems().stream()
+        List<Machine> machines =
+                nodes.stream().map(node -> Machine.of(cluster, node)).toList();
+        List<AgentSystem> emptied = AgentSystem.all(cluster).stream()
                 .filter(system -> nodes.containsAll(system.servers()))
                 .toList();
         List<String> names = nodes.stream().map(NodeSpec::name).toList();
@@ -252,7 +253,7 @@ public final class NodeChanges {
     }
 
     private void wipe(List<NodeSpec> nodes, List<Machine> machines, List<AgentSystem> emptied) {
-        cluster.askServersOtherThan(nodes.get(0));
+        ClusterClients.of(cluster).askServersOtherThan(nodes.get(0));
         // A start without the agents ends all tasks and their mounts.
         procedure.step(
                 "restart " + names(nodes) + " without agents",
@@ -284,9 +285,9 @@ public final class NodeChanges {
         for (AgentSystem system : emptied) {
             procedure.await(system.agent().title() + " has a leader", () -> system.selfDeclaredLeader()
                     .isPresent());
-            if (cluster.hasAcls(system.agent()) && system.agent() == Agent.CONSUL) {
+            if (ClusterCredentials.of(cluster).hasAcls(system.agent()) && system.agent() == Agent.CONSUL) {
                 procedure.retryAsRepair("create the ACL tokens of Consul", system::restoreTokens);
-            } else if (cluster.hasAcls(system.agent())) {
+            } else if (ClusterCredentials.of(cluster).hasAcls(system.agent())) {
                 // No agent uses it, and without it nobody could look at the cluster.
                 procedure.retry("create the operator's token in Nomad", system::restoreTokens);
             }
@@ -305,7 +306,7 @@ public final class NodeChanges {
     private void depart(NodeSpec node, Address address, Data data) {
         Departure departure = new Departure(cluster, node);
 
-        cluster.askServersOtherThan(node);
+        ClusterClients.of(cluster).askServersOtherThan(node);
         if (data == Data.NONE) {
             departure.drain();
         }
@@ -318,7 +319,7 @@ public final class NodeChanges {
         departure.powerOff();
         if (data == Data.NONE) {
             departure.forget(address == Address.SAME);
-            cluster.recordMachine(node, Optional.empty());
+            ClusterParts.of(cluster).recordMachine(node, Optional.empty());
             procedure.step(
                     "remove the machine of " + node.name(), () -> provisioner().remove(cluster.name(), node));
         }
@@ -328,19 +329,18 @@ public final class NodeChanges {
         Topology topology = cluster.topology();
         if (topology.acl()
                 && topology.hasConsul()
-                && cluster.consulSystem().selfDeclaredLeader().isPresent()) {
+                && AgentSystem.consul(cluster).selfDeclaredLeader().isPresent()) {
             procedure.retry("create the ACL tokens of " + node.name(), new ConsulControl(cluster)::createMissingTokens);
         }
         List<MachineFile> files = new ArrayList<>(rewiring.files(node, addresses));
         files.addAll(own);
-        if (!cluster.directory().activeFaults().isEmpty()) {
+        if (!ClusterDirectory.of(cluster).activeFaults().isEmpty()) {
             // Else a client waits for all servers at its first start, also for one that is down.
             files.add(new MachineFile("/var/lib/nonet-booted", "", NodeFiles.PUBLIC));
         }
-        procedure.step(
-                "start a new machine for " + node.name() + " at " + addresses.of(node),
-                () -> cluster.recordMachine(
-                        node, Optional.of(provisioner().create(topology, node, addresses.of(node), files))));
+        procedure.step("start a new machine for " + node.name() + " at " + addresses.of(node), () -> ClusterParts.of(
+                        cluster)
+                .recordMachine(node, Optional.of(provisioner().create(topology, node, addresses.of(node), files))));
         record(node, Optional.empty(), Observation.State.STARTING);
         awaitAgents(List.of(node));
         new Departure(cluster, node).rejoinNomad();
@@ -364,11 +364,11 @@ public final class NodeChanges {
     /** A client learns of servers with its heartbeats, and so never if all that it knows go between two of these. */
     private void tellClients() {
         String servers = cluster.topology().nomadServers().stream()
-                .flatMap(server -> cluster.findMachine(server).stream())
+                .flatMap(server -> Machine.find(cluster, server).stream())
                 .map(Machine::address)
                 .collect(Collectors.joining(" "));
         for (NodeSpec client : cluster.topology().nomadClients()) {
-            if (!client.is(Role.NOMAD_SERVER) && cluster.nomadSystem().answers(client)) {
+            if (!client.is(Role.NOMAD_SERVER) && AgentSystem.nomad(cluster).answers(client)) {
                 procedure.repair("run nomad node config -update-servers " + servers + " on " + client.name(), () -> {
                     try {
                         cluster.nomad(client).agent().setServers(List.of(servers.split(" ", -1)));
@@ -383,7 +383,7 @@ public final class NodeChanges {
 
     /** The user's configuration files on a node, or else on another of its kind; none if no such machine is up. */
     private List<MachineFile> userFiles(NodeSpec like) {
-        return cluster.machines().stream()
+        return Machine.all(cluster).stream()
                 .filter(machine -> machine.node().runs().equals(like.runs()) && machine.isUp())
                 .min(Comparator.comparing(machine -> !machine.node().equals(like)))
                 .map(machine -> cluster.shell(machine.node()))
@@ -397,7 +397,7 @@ public final class NodeChanges {
     }
 
     private void requireAnotherServer(List<NodeSpec> nodes, String remedy) {
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             if (nodes.containsAll(system.servers())) {
                 String title = system.agent().title();
                 throw new TopologyException(names(system.servers()), "another " + title + " server", "none")
@@ -416,10 +416,13 @@ public final class NodeChanges {
     }
 
     private NodeProvisioner provisioner() {
-        return cluster.provisioner()
+        return ClusterParts.of(cluster)
+                .provisioner()
                 .nodes()
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        "Clusters on " + cluster.place().name() + " cannot get new machines, or lose any.",
+                        "Clusters on "
+                                + ClusterParts.of(cluster).provisioner().place().name()
+                                + " cannot get new machines, or lose any.",
                         "Use a cluster on Docker. nonet node wipe works on all."));
     }
 

@@ -61,7 +61,7 @@ public final class NodeCopy {
     }
 
     public static NodeCopy on(Cluster cluster, NodeSpec node) {
-        return new NodeCopy(cluster.machine(node));
+        return new NodeCopy(Machine.of(cluster, node));
     }
 
     /**

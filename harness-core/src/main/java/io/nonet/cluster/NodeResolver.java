@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Resolves one list of {@linkplain Cluster#nodes words for nodes}. All its words go by the same leader. */
-final class NodeResolver {
+public final class NodeResolver {
     private static final String DATACENTER = "datacenter:";
 
     private final Cluster cluster;
@@ -31,7 +31,13 @@ final class NodeResolver {
         this.systems = systems;
     }
 
-    List<NamedNode> resolve(List<String> lists) {
+    public static NodeResolver of(Cluster cluster) {
+        return new NodeResolver(
+                cluster, agent -> agent == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster));
+    }
+
+    /** Like {@link Cluster#nodes}, with the role by which each was chosen. A node comes once for each such role. */
+    public List<NamedNode> resolve(List<String> lists) {
         for (String list : lists) {
             for (String word : list.split(",", -1)) {
                 add(word);
@@ -122,7 +128,7 @@ final class NodeResolver {
         ServerOrder order = new ServerOrder(
                 topology.nodes(agent.servers()),
                 Service.of(agent),
-                cluster.directory().readFaults());
+                ClusterDirectory.of(cluster).readFaults());
         return order.bestFirst(Optional.empty()).stream()
                 .filter(followers(agent)::contains)
                 .filter(server ->

@@ -37,7 +37,7 @@ public final class NodeShell {
 
     /** Writes a file that only root can read. The step names its path, and not its content. */
     public void write(String path, String content) {
-        asCommand("write " + path, () -> cluster.machine(node)
+        asCommand("write " + path, () -> Machine.of(cluster, node)
                 .write(List.of(new MachineFile(path, content, NodeFiles.SECRET))));
     }
 
@@ -48,11 +48,11 @@ public final class NodeShell {
 
     /** Like {@link #run}, for what only looks or tidies up. */
     String unrecorded(String command) {
-        return cluster.machine(node).run(LIMIT, "'" + command + "' fails", List.of("sh", "-c", command));
+        return Machine.of(cluster, node).run(LIMIT, "'" + command + "' fails", List.of("sh", "-c", command));
     }
 
     ExecResult exec(String command) {
-        return cluster.machine(node).exec(LIMIT, List.of("sh", "-c", command));
+        return Machine.of(cluster, node).exec(LIMIT, List.of("sh", "-c", command));
     }
 
     private String described(String command) {

@@ -64,7 +64,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
 
     @Override
     public void join(NodeSpec node, NodeSpec other) {
-        if (!cluster.nomad(node).agent().join(cluster.machine(other).address())) {
+        if (!cluster.nomad(node).agent().join(Machine.of(cluster, other).address())) {
             throw new MachineException(node.name(), "its Nomad agent could not join the one on " + other.name());
         }
     }
@@ -94,7 +94,10 @@ record NomadControl(Cluster cluster) implements AgentControl {
     @Override
     public void createTokens() {
         try {
-            cluster.nomad().withToken("").acl().bootstrap(cluster.token(TokenNames.operator(Agent.NOMAD)));
+            cluster.nomad()
+                    .withToken("")
+                    .acl()
+                    .bootstrap(ClusterCredentials.of(cluster).token(TokenNames.operator(Agent.NOMAD)));
         } catch (ApiException e) {
             if (!e.body().contains("bootstrap already done")) {
                 throw e;
@@ -105,7 +108,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
     @Override
     public List<Readiness.Condition> conditions() {
         Topology topology = cluster.topology();
-        return topology.hasConsul() && !cluster.isRehearsing()
+        return topology.hasConsul() && !ClusterCredentials.of(cluster).isRehearsing()
                 ? List.of(
                         this::clientProblems,
                         () -> catalogProblems("nomad", topology.nomadServers()),
@@ -120,7 +123,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
                 topology.nomadClients(),
                 client -> cluster.nomad(client).stale().status().leader());
         List<NodeStub> registered = cluster.nomad().nodes().list();
-        List<String> drained = cluster.directory().readDrained();
+        List<String> drained = ClusterDirectory.of(cluster).readDrained();
         return topology.nomadClients().stream()
                 .flatMap(client -> registrationProblems(topology, client, registered, drained).stream())
                 .toList();

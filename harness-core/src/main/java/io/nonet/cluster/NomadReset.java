@@ -26,8 +26,8 @@ final class NomadReset {
     static List<String> run(Cluster cluster) {
         NomadClient nomad = cluster.nomad();
         List<String> found = new ArrayList<>();
-        cluster.directory().forgetDrained();
-        SchedulerConfiguration initial = cluster.nomadSystem().timers().initialScheduler();
+        ClusterDirectory.of(cluster).forgetDrained();
+        SchedulerConfiguration initial = AgentSystem.nomad(cluster).timers().initialScheduler();
         // First, because changed settings may prevent Nomad from doing the rest.
         if (!nomad.operator().schedulerConfiguration().equals(initial)) {
             found.add("changed settings of Nomad's scheduler");

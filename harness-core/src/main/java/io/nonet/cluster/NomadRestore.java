@@ -56,11 +56,11 @@ final class NomadRestore {
     NomadRestore(Cluster cluster, Optional<Path> keystore) {
         this.cluster = cluster;
         this.procedure = new Procedure(cluster);
-        this.nomad = cluster.nomadSystem();
+        this.nomad = AgentSystem.nomad(cluster);
         keystore.ifPresent(this::readKeys);
         Set<String> files = new HashSet<>(keys.keySet());
         for (NodeSpec node : nomad.agents()) {
-            if (cluster.findMachine(node).filter(Machine::isUp).isPresent()) {
+            if (Machine.find(cluster, node).filter(Machine::isUp).isPresent()) {
                 cluster.shell(node)
                         .exec("cd /var/lib/nomad && grep -hs . client/client-id server/node-id ../consul/node-id")
                         .stdout()
@@ -112,7 +112,7 @@ final class NomadRestore {
 
     /** What to look for in a snapshot. */
     Set<String> ids() {
-        return Stream.of(nodeIds, keyIds, cluster.directory().readSavedIds())
+        return Stream.of(nodeIds, keyIds, ClusterDirectory.of(cluster).readSavedIds())
                 .flatMap(Collection::stream)
                 .collect(Collectors.toSet());
     }
@@ -128,7 +128,7 @@ final class NomadRestore {
                         "Heal the cluster, or remove or replace that node.");
             }
         }
-        cluster.operations()
+        Operations.of(cluster)
                 .requireRestartable(
                         nomad,
                         cluster.topology().nomadClients().stream()
@@ -140,7 +140,7 @@ final class NomadRestore {
     boolean isForeign(SnapshotFile snapshot) {
         return Collections.disjoint(snapshot.mentioned(), nodeIds)
                 && Collections.disjoint(
-                        snapshot.mentioned(), cluster.directory().readSavedIds());
+                        snapshot.mentioned(), ClusterDirectory.of(cluster).readSavedIds());
     }
 
     /** @param restore the agent's own command */
@@ -153,7 +153,7 @@ final class NomadRestore {
         }
         try {
             procedure.despiteElections(nomad, () -> {
-                if (cluster.hasAcls(Agent.NOMAD)) {
+                if (ClusterCredentials.of(cluster).hasAcls(Agent.NOMAD)) {
                     // An attempt that failed may have replaced the tokens.
                     procedure.require("Nomad knows the operator's token", () -> {
                         restoreToken();
@@ -162,7 +162,7 @@ final class NomadRestore {
                 }
                 restore.run();
             });
-            if (cluster.hasAcls(Agent.NOMAD)) {
+            if (ClusterCredentials.of(cluster).hasAcls(Agent.NOMAD)) {
                 procedure.retry("create the operator's token in Nomad again", this::restoreToken);
             }
             NomadClient client = cluster.nomad(procedure.leader(nomad));
@@ -243,7 +243,7 @@ final class NomadRestore {
 
     /** They count as ready for five minutes, and would get allocations. The ids of machines that are off are not known. */
     private void purgeOtherClients(NomadClient client) {
-        List<String> off = cluster.machinesOff().stream()
+        List<String> off = Machine.allOff(cluster).stream()
                 .map(machine -> machine.node().name())
                 .toList();
         procedure.retry(
@@ -282,7 +282,7 @@ final class NomadRestore {
                 continue;
             }
             NodeShell shell = cluster.shell(server);
-            shell.asCommand("copy the saved keys into " + KEYSTORE, () -> cluster.machine(server)
+            shell.asCommand("copy the saved keys into " + KEYSTORE, () -> Machine.of(cluster, server)
                     .write(missing));
             try {
                 nomad.restart(server);

@@ -45,9 +45,13 @@ public final class Operations {
         this.procedure = new Procedure(cluster);
     }
 
+    public static Operations of(Cluster cluster) {
+        return ClusterParts.of(cluster).operations();
+    }
+
     /** The operations that have begun and not ended, oldest first; also one that is running now. */
     public List<UnfinishedOperation> unfinished() {
-        return cluster.directory().readUnfinished();
+        return ClusterDirectory.of(cluster).readUnfinished();
     }
 
     /** Runs operations that would be refused otherwise. Each reason is recorded as a warning. */
@@ -75,7 +79,7 @@ public final class Operations {
                 refuse(
                         "An operation on cluster " + cluster.name() + " is unfinished: " + other + ".",
                         "Finish it first: " + other.commandLine(cluster.name()) + ". If that is not possible, delete "
-                                + cluster.directory().unfinished() + ".");
+                                + ClusterDirectory.of(cluster).unfinished() + ".");
             }
         }
         whole = Optional.of(operation);
@@ -86,7 +90,7 @@ public final class Operations {
             whole = Optional.empty();
             if (hasBegun) {
                 hasBegun = false;
-                cluster.directory()
+                ClusterDirectory.of(cluster)
                         .writeUnfinished(unfinished().stream()
                                 .map(UnfinishedOperation::abandoned)
                                 .toList());
@@ -105,7 +109,7 @@ public final class Operations {
         asOne(operation, () -> {
             checks.run();
             if (!isPart && !isForced) {
-                led.addAll(cluster.systems());
+                led.addAll(AgentSystem.all(cluster));
                 led.removeAll(leaderless(led));
             }
             begin();
@@ -122,13 +126,13 @@ public final class Operations {
         UnfinishedOperation operation = whole.orElseThrow().running(isForced);
         List<UnfinishedOperation> all = new ArrayList<>(without(operation));
         all.add(operation);
-        cluster.directory().writeUnfinished(all);
+        ClusterDirectory.of(cluster).writeUnfinished(all);
         hasBegun = true;
     }
 
     /** Records that nothing is left to do for the subjects of an operation. */
     void end(UnfinishedOperation operation) {
-        cluster.directory().writeUnfinished(without(operation));
+        ClusterDirectory.of(cluster).writeUnfinished(without(operation));
     }
 
     private List<UnfinishedOperation> without(UnfinishedOperation done) {
@@ -141,7 +145,7 @@ public final class Operations {
      */
     public void restarting(Map<NodeSpec, List<Service>> services, Runnable restart) {
         List<AgentSystem> led = new ArrayList<>();
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             List<NodeSpec> nodes = new ArrayList<>();
             services.forEach((node, restarted) -> {
                 if (restarted.contains(system.service()) && node.runs(system.agent())) {
@@ -187,7 +191,7 @@ public final class Operations {
                 || nodes.stream().noneMatch(node -> node.is(Role.NOMAD_CLIENT) && !node.is(Role.NOMAD_SERVER))) {
             return;
         }
-        cluster.directory().readFaults().stream()
+        ClusterDirectory.of(cluster).readFaults().stream()
                 .filter(fault -> fault.freezes()
                         && cluster.topology().nomadServers().stream()
                                 .anyMatch(server -> !nodes.contains(server) && fault.breaks(server, Service.NOMAD)))
@@ -200,7 +204,7 @@ public final class Operations {
 
     /** A fault that the restart of an agent would end, or that keeps the agent from starting. */
     Optional<RecordedFault> faultAgainstRestart(NodeSpec node, Agent agent) {
-        return cluster.directory().readFaults().stream()
+        return ClusterDirectory.of(cluster).readFaults().stream()
                 .filter(fault -> fault.breaks(node, Service.of(agent)))
                 .findFirst()
                 .or(() -> faultThatBlocks(node, agent));
@@ -208,7 +212,7 @@ public final class Operations {
 
     /** A Nomad client starts only once its Consul agent and its Docker engine answer. */
     private Optional<RecordedFault> faultThatBlocks(NodeSpec node, Agent agent) {
-        return cluster.directory().readFaults().stream()
+        return ClusterDirectory.of(cluster).readFaults().stream()
                 .filter(fault -> agent == Agent.NOMAD
                         && node.is(Role.NOMAD_CLIENT)
                         && fault.type().equals("process")
@@ -231,7 +235,7 @@ public final class Operations {
 
     /** Checks that both systems can do without these nodes at the same time. */
     void requireQuorumWithout(List<NodeSpec> nodes, Absence absence) {
-        Parallel.forEach(cluster.systems(), system -> requireQuorum(system, List.of(nodes), absence));
+        Parallel.forEach(AgentSystem.all(cluster), system -> requireQuorum(system, List.of(nodes), absence));
     }
 
     /** @param turns the nodes that are away together, for each turn */
@@ -243,7 +247,7 @@ public final class Operations {
         Function<Quorum, Optional<String>> loss = quorum -> turns.stream()
                 .flatMap(turn -> quorum.lossBy(Readiness.names(turn), absence).stream())
                 .findFirst();
-        boolean hasFaults = !cluster.directory().activeFaults().isEmpty();
+        boolean hasFaults = !ClusterDirectory.of(cluster).activeFaults().isEmpty();
         Quorum now = Quorum.of(cluster, system);
         Optional<String> found = loss.apply(now);
         // Without a fault to explain it, or after an earlier step, a server may be just about to get its vote.
@@ -272,7 +276,7 @@ public final class Operations {
      * @throws NotReadyException if a system has no leader; a server without a vote is only recorded as a warning
      */
     public void awaitLeaders() {
-        requireLeaders(cluster.systems());
+        requireLeaders(AgentSystem.all(cluster));
         awaitVotes();
     }
 
@@ -287,7 +291,7 @@ public final class Operations {
     }
 
     private void awaitVotesWithin(Function<AgentSystem, Duration> limit) {
-        Parallel.forEach(cluster.systems(), system -> procedure
+        Parallel.forEach(AgentSystem.all(cluster), system -> procedure
                 .lastProblem(limit.apply(system), () -> missingVote(system), () -> false)
                 .ifPresent(procedure::warn));
     }
@@ -340,7 +344,7 @@ public final class Operations {
 
     /** A leader that was just cut off still calls itself one. A fault may also hide the leader from this host. */
     private boolean isLed(AgentSystem system) {
-        if (cluster.directory().activeFaults().isEmpty()) {
+        if (ClusterDirectory.of(cluster).activeFaults().isEmpty()) {
             return system.selfDeclaredLeader().isPresent();
         }
         return system.isLeaderKnown() && Quorum.lasts(cluster, system);
@@ -351,11 +355,11 @@ public final class Operations {
     }
 
     private Duration stretched(Duration limit) {
-        return cluster.machines().get(0).hostSpeed().stretch(limit);
+        return Machine.all(cluster).get(0).hostSpeed().stretch(limit);
     }
 
     private String activeFaults() {
-        List<String> ids = cluster.directory().activeFaults();
+        List<String> ids = ClusterDirectory.of(cluster).activeFaults();
         return ids.isEmpty()
                 ? ""
                 : " Active faults: " + String.join(", ", ids) + "; see nonet faults --name " + cluster.name() + ".";

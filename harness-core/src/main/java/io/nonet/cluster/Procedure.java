@@ -123,8 +123,8 @@ record Procedure(Cluster cluster) {
 
     /** The {@link #LIMIT} for this host, and for the cluster's timers. */
     Duration usualLimit() {
-        return cluster.readiness()
-                .withSlack(cluster.machines().get(0).hostSpeed().stretch(LIMIT));
+        return Readiness.of(cluster)
+                .withSlack(Machine.all(cluster).get(0).hostSpeed().stretch(LIMIT));
     }
 
     /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */
@@ -166,15 +166,15 @@ record Procedure(Cluster cluster) {
      * of the servers that work.
      */
     Runnable recovery() {
-        boolean isWhole = cluster.directory().activeFaults().isEmpty()
-                && cluster.systems().stream()
+        boolean isWhole = ClusterDirectory.of(cluster).activeFaults().isEmpty()
+                && AgentSystem.all(cluster).stream()
                         .allMatch(system -> system.selfDeclaredLeader().isPresent()
                                 && !Parallel.map(system.agents(), system::answers)
                                         .contains(false));
         if (!isWhole) {
-            return cluster.operations()::awaitVotes;
+            return Operations.of(cluster)::awaitVotes;
         }
-        Readiness asBefore = cluster.readiness().despiteLastingProblems();
+        Readiness asBefore = Readiness.of(cluster).despiteLastingProblems();
         return () -> step("wait until the cluster is ready", () -> asBefore.heal(TO_BE_READY));
     }
 

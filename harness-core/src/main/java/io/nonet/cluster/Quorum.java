@@ -36,7 +36,7 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
     }
 
     static Quorum of(Cluster cluster, AgentSystem system) {
-        List<RecordedFault> faults = cluster.directory().readFaults();
+        List<RecordedFault> faults = ClusterDirectory.of(cluster).readFaults();
         // An agent whose disk fails still answers.
         List<NodeSpec> sound = system.servers().stream()
                 .filter(server -> faults.stream().noneMatch(fault -> fault.breaks(server, system.service())))
@@ -87,14 +87,14 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
         // A machine that does not answer this host may still vote.
         boolean isKnown = system.servers().stream()
                 .allMatch(server ->
-                        cluster.findMachine(server).flatMap(Machine::silence).isEmpty());
+                        Machine.find(cluster, server).flatMap(Machine::silence).isEmpty());
         return new Votes(voters, isKnown ? quorum.loss() : Optional.empty());
     }
 
     /** Why the active faults leave no quorum, so that it is of no use to wait for a leader; empty if they may leave one. */
     static Optional<String> lossByFaults(Cluster cluster, AgentSystem system) {
         List<NodeSpec> servers = system.servers();
-        List<RecordedFault> faults = cluster.directory().readFaults();
+        List<RecordedFault> faults = ClusterDirectory.of(cluster).readFaults();
         List<NodeSpec> hit = servers.stream()
                 .filter(server -> faults.stream().anyMatch(fault -> fault.breaks(server, system.service())))
                 .toList();
@@ -103,7 +103,7 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
         }
         // A server that restarts, or is only slow, comes back.
         List<NodeSpec> down = hit.stream()
-                .filter(server -> cluster.findMachine(server)
+                .filter(server -> Machine.find(cluster, server)
                         .map(machine -> Silence.isHalted(machine, system.service()))
                         .orElse(true))
                 .toList();

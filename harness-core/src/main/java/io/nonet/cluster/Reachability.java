@@ -22,14 +22,14 @@ final class Reachability {
     static List<NodeSpec> from(Cluster cluster, NodeSpec node, List<NodeSpec> others, Port port) {
         Map<String, NodeSpec> probes = new LinkedHashMap<>();
         for (NodeSpec other : others) {
-            cluster.findMachine(other)
+            Machine.find(cluster, other)
                     .ifPresent(machine -> probes.put("tcp:" + machine.address() + ":" + port.number() + ":0", other));
         }
         // A link closes the connection if its agent is down, but so may gossip, which does not understand TLS.
         List<String> answers =
                 port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? List.of(" data ", " closed ") : List.of(" data ");
         try {
-            Machine machine = cluster.machine(node);
+            Machine machine = Machine.of(cluster, node);
             // The name of a port begins with that of its service, such as CONSUL_RPC.
             Service service = Service.valueOf(port.name().replaceFirst("_.*", ""));
             String printed = TimeoutRetry.until(
@@ -55,7 +55,7 @@ final class Reachability {
     static boolean hasLeader(Cluster cluster, AgentSystem system, NodeSpec node) {
         Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
         return system.selfDeclaredLeader()
-                .filter(leader -> cluster.directory().activeFaults().isEmpty()
+                .filter(leader -> ClusterDirectory.of(cluster).activeFaults().isEmpty()
                         || !from(cluster, node, List.of(leader), port).isEmpty())
                 .isPresent();
     }

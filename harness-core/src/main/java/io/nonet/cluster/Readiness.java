@@ -77,18 +77,14 @@ public final class Readiness {
     private volatile List<String> recordedProblems = List.of();
     private volatile long recordedAt;
 
-    Readiness(Cluster cluster) {
-        this(cluster, problem -> false);
-    }
-
     private Readiness(Cluster cluster, Predicate<String> isTolerated) {
         this.cluster = cluster;
         this.isTolerated = isTolerated;
-        this.systems = cluster.systems();
+        this.systems = AgentSystem.all(cluster);
         List<Condition> leaders = new ArrayList<>();
         List<Condition> rest = new ArrayList<>();
         for (AgentSystem system : systems) {
-            if (cluster.isRehearsing()) {
+            if (ClusterCredentials.of(cluster).isRehearsing()) {
                 leaders.add(() -> leaderProblems(system, system.servers()));
                 system.agents().forEach(node -> leaders.add(() -> reachProblems(system, node)));
             } else {
@@ -103,6 +99,10 @@ public final class Readiness {
         }
         this.stages = List.of(leaders, rest);
         this.recordedAt = cluster.timeline().nanos();
+    }
+
+    public static Readiness of(Cluster cluster) {
+        return new Readiness(cluster, problem -> false);
     }
 
     /** Something that must hold in a ready cluster. */
@@ -226,7 +226,7 @@ public final class Readiness {
 
     /** The machines and services that stay off, down or frozen until somebody starts them, such as {@code consul-0/consul is down}. */
     public List<String> halted() {
-        return Parallel.map(cluster.machines(), machine -> Silence.halted(cluster, machine)).stream()
+        return Parallel.map(Machine.all(cluster), machine -> Silence.halted(cluster, machine)).stream()
                 .flatMap(List::stream)
                 .toList();
     }
@@ -270,7 +270,7 @@ public final class Readiness {
         if (!cluster.topology().hasConsul()) {
             return;
         }
-        AgentSystem consul = cluster.consulSystem();
+        AgentSystem consul = AgentSystem.consul(cluster);
         List<Condition> gossip = List.of(() -> gossipProblems(consul));
         await(limit, List.of(gossip), every(GOSSIP_WAIT, GOSSIP_WAIT, () -> Gossip.of(consul)
                 .rejoin()));
@@ -332,7 +332,7 @@ public final class Readiness {
     /** The conditions that do not hold, each with its problems. */
     private Map<Condition, List<String>> failing(Collection<Condition> conditions) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
-        if (cluster.roundTrip().compareTo(TLS_HANDSHAKE) > 0) {
+        if (Machine.longestRoundTrip(cluster).compareTo(TLS_HANDSHAKE) > 0) {
             failing.putAll(Parallel.byItem(List.copyOf(conditions), this::problemsOf));
         } else {
             // Calls to one agent then share a connection.
@@ -351,7 +351,9 @@ public final class Readiness {
             if (e instanceof ClientException call) {
                 call.throwIfIncompleteAnswer();
             }
-            return cluster.isRehearsing() && isRefusal(e) ? List.of() : List.of(String.valueOf(e.getMessage()));
+            return ClusterCredentials.of(cluster).isRehearsing() && isRefusal(e)
+                    ? List.of()
+                    : List.of(String.valueOf(e.getMessage()));
         }
     }
 

@@ -42,7 +42,7 @@ public final class Reconfiguration {
     private Reconfiguration(Cluster cluster, ConfigurationFile file) {
         this.cluster = cluster;
         this.file = file;
-        this.system = file.agent() == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
+        this.system = file.agent() == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster);
         this.procedure = new Procedure(cluster);
         this.folder = "/etc/" + file.agent().label() + ".d";
         this.backup = "/etc/nonet/configure/before-" + file.agent().label();
@@ -56,7 +56,7 @@ public final class Reconfiguration {
 
     /** Why the agent's own check refuses the file on a node; empty if it does not. Changes nothing that the agent reads. */
     public Optional<String> refusal(NodeSpec node) {
-        cluster.machine(node).write(List.of(new MachineFile(ARRIVING, NodeFiles.textOf(file), NodeFiles.SECRET)));
+        Machine.of(cluster, node).write(List.of(new MachineFile(ARRIVING, NodeFiles.textOf(file), NodeFiles.SECRET)));
         NodeShell shell = cluster.shell(node);
         shell.unrecorded("rm -rf %1$s && cp -a %2$s %1$s && cd %1$s && rm -f %3$s && mv %4$s %5$s"
                 .formatted(NEXT, folder, sameName(), ARRIVING, name));
@@ -109,12 +109,12 @@ public final class Reconfiguration {
         }
         UnfinishedOperation operation =
                 UnfinishedOperation.of("configure", names, arguments).harmless(source.isFile());
-        cluster.operations()
+        Operations.of(cluster)
                 .run(operation, () -> requirePossible(inOrder, restarts), () -> change(inOrder, restarts, operation));
     }
 
     private void requirePossible(List<NodeSpec> nodes, boolean restarts) {
-        cluster.operations()
+        Operations.of(cluster)
                 .requireRestartable(
                         system,
                         nodes.stream()
@@ -132,7 +132,7 @@ public final class Reconfiguration {
         List<NodeSpec> changed = new ArrayList<>();
         for (NodeSpec node : inOrder) {
             if (restarts && !changed.isEmpty()) {
-                cluster.operations().requireRestartable(system, List.of(node));
+                Operations.of(cluster).requireRestartable(system, List.of(node));
             }
             NodeShell shell = cluster.shell(node);
             shell.asCommand(
@@ -145,7 +145,7 @@ public final class Reconfiguration {
                 recover.run();
             } catch (NotReadyException | ClientException e) {
                 undo(changed, activate, recover);
-                cluster.operations().end(operation);
+                Operations.of(cluster).end(operation);
                 throw refused(
                         node,
                         e instanceof NotReadyException late
@@ -155,7 +155,7 @@ public final class Reconfiguration {
         }
         if (restarts) {
             // A reload takes none of the keys that end a difference.
-            new ClusterDifferences(cluster.directory()).configured(file, changed);
+            new ClusterDifferences(ClusterDirectory.of(cluster)).configured(file, changed);
         }
         Parallel.forEach(changed, node -> cluster.shell(node).unrecorded("rm -rf " + backup));
     }

@@ -34,7 +34,7 @@ final class RecoveryRepair implements Runnable {
 
     @Override
     public void run() {
-        rejoin(cluster.systems());
+        rejoin(AgentSystem.all(cluster));
         endShutdownDrains();
     }
 
@@ -80,9 +80,9 @@ final class RecoveryRepair implements Runnable {
 
     /** Makes those clients eligible that {@code drain_on_shutdown} has drained. Nomad 1.6 leaves that to the operator. */
     void endShutdownDrains() {
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         try {
-            List<JsonNode> drained = valuesOf(cluster.reports().clients())
+            List<JsonNode> drained = valuesOf(ClusterParts.of(cluster).reports().clients())
                     .filter(RecoveryRepair::isDrainedByShutdown)
                     .toList();
             for (JsonNode client : drained) {

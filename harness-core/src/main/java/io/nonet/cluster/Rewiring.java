@@ -47,7 +47,7 @@ final class Rewiring {
         for (Agent agent : Agent.values()) {
             gossipKeys.put(
                     agent,
-                    cluster.directory()
+                    ClusterDirectory.of(cluster)
                             .readGossipKey(agent)
                             .orElseThrow(() -> new EnvironmentUnusableException(
                                     "The Nonet that launched cluster " + cluster.name()
@@ -57,7 +57,8 @@ final class Rewiring {
         this.authority = CertificateRotation.authority(cluster);
         this.before = cluster.topology();
         this.addressesBefore = provisioner.addresses(cluster.name());
-        TokenNames.all(before).forEach(name -> tokens.put(name, cluster.token(name)));
+        TokenNames.all(before)
+                .forEach(name -> tokens.put(name, ClusterCredentials.of(cluster).token(name)));
     }
 
     /**
@@ -70,17 +71,17 @@ final class Rewiring {
         TokenNames.all(after)
                 .forEach(name ->
                         tokens.computeIfAbsent(name, any -> UUID.randomUUID().toString()));
-        cluster.directory().writeTokens(tokens);
+        ClusterDirectory.of(cluster).writeTokens(tokens);
         new Procedure(cluster)
                 .step(
                         "change the links and the addresses to join on all other nodes",
                         () -> Parallel.forEach(
-                                cluster.machines().stream()
+                                Machine.all(cluster).stream()
                                         .filter(machine -> !machine.node().equals(subject))
                                         .toList(),
                                 machine -> update(machine, after, addresses)));
         provisioner.record(after, addresses);
-        cluster.recordNodes(after);
+        ClusterParts.of(cluster).recordNodes(after);
     }
 
     private void update(Machine machine, Topology after, Addresses addresses) {
@@ -129,7 +130,7 @@ final class Rewiring {
     }
 
     private ClusterSecrets secrets(NodeSpec node, Identity identity) {
-        Access access = cluster.directory().read();
+        Access access = ClusterDirectory.of(cluster).read();
         return new ClusterSecrets(
                 access.caCertificatePem(),
                 Map.of(node.name(), identity),

@@ -24,10 +24,11 @@ final class SettingsCheck {
         if (topology.like().isEmpty()) {
             return;
         }
-        for (AgentSystem system : cluster.systems()) {
-            Map<NodeSpec, JsonNode> reports = Parallel.byItem(
-                    system.agents(),
-                    node -> cluster.reports().settings(system, List.of(node)).get(0));
+        for (AgentSystem system : AgentSystem.all(cluster)) {
+            Map<NodeSpec, JsonNode> reports = Parallel.byItem(system.agents(), node -> ClusterParts.of(cluster)
+                    .reports()
+                    .settings(system, List.of(node))
+                    .get(0));
             Set<String> unreported = new TreeSet<>();
             List<String> warnings = new ArrayList<>();
             reports.forEach((node, report) -> {

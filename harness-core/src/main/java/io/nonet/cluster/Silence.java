@@ -20,8 +20,9 @@ final class Silence {
      * @param caller the name of a node, or {@link Link#HOST}
      */
     static boolean isExplained(Cluster cluster, String caller, NodeSpec node, Service service) {
-        return cluster.directory().readFaults().stream().anyMatch(fault -> fault.silences(caller, node, service))
-                || cluster.findMachine(node)
+        return ClusterDirectory.of(cluster).readFaults().stream()
+                        .anyMatch(fault -> fault.silences(caller, node, service))
+                || Machine.find(cluster, node)
                         .map(machine -> !machine.isUp() || isHalted(status(machine, service)))
                         .orElse(true);
     }

@@ -115,10 +115,10 @@ public final class Snapshots {
 
     /** Saves both systems, and replaces any snapshots that the folder has. */
     public void overwrite(Path folder) {
-        cluster.systems().forEach(procedure::leader);
+        AgentSystem.all(cluster).forEach(procedure::leader);
         try {
             OwnerOnly.createFolders(folder);
-            for (AgentSystem system : cluster.systems()) {
+            for (AgentSystem system : AgentSystem.all(cluster)) {
                 NodeSpec leader = procedure.leader(system);
                 NodeCopy copy = NodeCopy.on(cluster, leader);
                 String there = onNode(system.agent());
@@ -140,7 +140,7 @@ public final class Snapshots {
                     copy.remove(there);
                 }
             }
-            cluster.directory().addSavedIds(new NomadRestore(cluster, Optional.empty()).nodeIds());
+            ClusterDirectory.of(cluster).addSavedIds(new NomadRestore(cluster, Optional.empty()).nodeIds());
             for (Agent agent : cluster.topology().agents()) {
                 Files.move(part(folder, agent), file(folder, agent), StandardCopyOption.ATOMIC_MOVE);
             }
@@ -193,7 +193,7 @@ public final class Snapshots {
 
     /**
      * Replaces the state of Consul, of Nomad or of both. Then it lets the cluster's nodes register again in place of the snapshot's, and
-     * creates Nonet's ACL tokens again. Wait for {@link Cluster#readiness} afterwards. Safe to repeat.
+     * creates Nonet's ACL tokens again. Wait for {@link io.nonet.cluster.Readiness} afterwards. Safe to repeat.
      *
      * @param files at most one of each system, with any name
      * @param keystore a copy of that folder of a Nomad server
@@ -218,7 +218,7 @@ public final class Snapshots {
                         path, "it is the second snapshot of " + snapshot.agent().title() + ". Name only one.");
             }
             // Throws if the cluster lacks that agent.
-            var unused = snapshot.agent() == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
+            var unused = snapshot.agent() == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster);
             requireNotNewer(snapshot, cluster.topology());
             if (nomad.isForeign(snapshot)) {
                 requireConfined(snapshot, cluster.topology(), jobs);
@@ -248,14 +248,14 @@ public final class Snapshots {
             first.run();
         };
         try {
-            cluster.operations()
+            Operations.of(cluster)
                     .run(
                             operation,
                             checks,
                             () -> holders.forEach((agent, holder) -> {
                                 Runnable restore = () -> cluster.shell(holder).run(command(agent, "restore"));
                                 if (agent == Agent.CONSUL) {
-                                    procedure.despiteElections(cluster.consulSystem(), restore);
+                                    procedure.despiteElections(AgentSystem.consul(cluster), restore);
                                     followInConsul();
                                 } else {
                                     nomad.run(requireNonNull(snapshots.get(agent)), restore, jobs);
@@ -322,8 +322,8 @@ public final class Snapshots {
 
     /** The catalog has the snapshot's agents now. Consul would remove those of other names itself, but one with a name of ours blocks that. */
     private void followInConsul() {
-        AgentSystem consul = cluster.consulSystem();
-        if (cluster.hasAcls(Agent.CONSUL)) {
+        AgentSystem consul = AgentSystem.consul(cluster);
+        if (ClusterCredentials.of(cluster).hasAcls(Agent.CONSUL)) {
             procedure.retryAsRepair("create Nonet's tokens in Consul again", () -> {
                 new ConsulControl(cluster).createUnknownTokens();
                 consul.restoreTokens();

@@ -53,7 +53,7 @@ final class StateReader {
     }
 
     private ClusterState read() {
-        Parallel.forEach(cluster.systems(), system -> {
+        Parallel.forEach(AgentSystem.all(cluster), system -> {
             if (system.agent() == Agent.NOMAD) {
                 readNomad(system);
             } else {

@@ -95,7 +95,7 @@ record TaskLogs(List<Log> all, List<String> gaps) {
         Parallel.forEach(List.copyOf(ids.entrySet()), client -> {
             String what = "the tasks' output on " + client.getKey().name();
             try {
-                String printed = cluster.machine(client.getKey())
+                String printed = Machine.of(cluster, client.getKey())
                         .exec(LIMIT, command(ALLOCATIONS, client.getValue()))
                         .stdout();
                 logs.addAll(parse(printed, redaction));

@@ -47,16 +47,16 @@ public final class Vault {
     Vault(Cluster cluster, NodeSpec node, MutualTls tls) {
         this.cluster = cluster;
         this.node = node;
-        this.anonymous = VaultClient.at(() -> cluster.machine(node).vault(), tls);
+        this.anonymous = VaultClient.at(() -> Machine.of(cluster, node).vault(), tls);
     }
 
-    public Machine machine() {
-        return cluster.machine(node);
+    private Machine machine() {
+        return Machine.of(cluster, node);
     }
 
     /** The operator's root token. */
     public String token() {
-        return cluster.token(TokenNames.VAULT_OPERATOR);
+        return ClusterCredentials.of(cluster).token(TokenNames.VAULT_OPERATOR);
     }
 
     /** A client with that token. */
@@ -151,7 +151,7 @@ public final class Vault {
                     "auth/token/create",
                     Map.of(
                             "id",
-                            cluster.token(TokenNames.NOMAD_IN_VAULT),
+                            ClusterCredentials.of(cluster).token(TokenNames.NOMAD_IN_VAULT),
                             "policies",
                             List.of(SERVER_POLICY),
                             "period",
@@ -188,7 +188,7 @@ public final class Vault {
         }
         try {
             return anonymous
-                    .withToken(cluster.token(TokenNames.NOMAD_IN_VAULT))
+                    .withToken(ClusterCredentials.of(cluster).token(TokenNames.NOMAD_IN_VAULT))
                     .read("auth/token/lookup-self")
                     .isPresent();
         } catch (ApiException e) {

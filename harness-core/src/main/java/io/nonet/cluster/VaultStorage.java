@@ -23,7 +23,7 @@ record VaultStorage(Cluster cluster, Path folder) {
         if (!OutputFile.isFreeForCopy(token)) {
             throw new ForeignFileException(token);
         }
-        Machine machine = cluster.vault().machine();
+        Machine machine = Machine.ofVault(cluster);
         NodeCopy copy = NodeCopy.on(cluster, machine.node());
         String there = NodeCopy.temporary();
         try {
@@ -54,8 +54,8 @@ record VaultStorage(Cluster cluster, Path folder) {
             return;
         }
         Vault vault = cluster.vault();
-        NodeCopy copy = NodeCopy.on(cluster, vault.machine().node());
-        NodeShell shell = cluster.shell(vault.machine().node());
+        NodeCopy copy = NodeCopy.on(cluster, Machine.ofVault(cluster).node());
+        NodeShell shell = cluster.shell(Machine.ofVault(cluster).node());
         String there = NodeCopy.temporary();
         try {
             String token = Files.readString(folder.resolve(TOKEN)).strip();
@@ -63,7 +63,7 @@ record VaultStorage(Cluster cluster, Path folder) {
             if (!shell.exec("tar -tf " + there + " " + FILES + " >/dev/null").succeeded()) {
                 throw SnapshotFile.wrong(archive, "it is not whole.");
             }
-            vault.machine().services().stop(Service.VAULT);
+            Machine.ofVault(cluster).services().stop(Service.VAULT);
             shell.run("find /" + DATA + " -mindepth 1 -delete && tar -C / -xf " + there + " " + FILES);
             vault.open();
             if (!token.equals(vault.token())) {

@@ -13,6 +13,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Listening;
@@ -72,7 +73,7 @@ public final class SideContainer implements AutoCloseable {
      */
     public static SideContainer start(
             Cluster cluster, String name, List<MachineFile> files, List<String> command, int... ports) {
-        cluster.place().require(Capability.CONTAINERS_BESIDE);
+        ClusterParts.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
         List<PortBinding> bindings = Arrays.stream(ports)
                 .mapToObj(port -> new PortBinding(Ports.Binding.bindIp(LOOPBACK), ExposedPort.tcp(port)))
                 .toList();
@@ -100,8 +101,8 @@ public final class SideContainer implements AutoCloseable {
      */
     public static SideContainer startConfined(
             Cluster cluster, String name, Optional<String> image, List<MachineFile> files, List<String> command) {
-        cluster.place().require(Capability.CONTAINERS_BESIDE);
-        String nodes = cluster.machines().stream().map(Machine::address).collect(Collectors.joining(", "));
+        ClusterParts.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
+        String nodes = Machine.all(cluster).stream().map(Machine::address).collect(Collectors.joining(", "));
         List<String> confined = new ArrayList<>(List.of(
                 "sh",
                 "-c",

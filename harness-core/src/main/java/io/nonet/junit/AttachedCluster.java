@@ -1,6 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
@@ -68,7 +69,7 @@ final class AttachedCluster extends ReusedCluster {
                 .isPresent();
         request.requireFit("this test", cluster.topology());
         if (lock == null) {
-            lock = SoleUse.begin(cluster.directory());
+            lock = SoleUse.begin(ClusterDirectory.of(cluster));
         }
         Optional<String> faults = activeFaults(cluster);
         faults.ifPresent(warning -> {
@@ -94,7 +95,7 @@ final class AttachedCluster extends ReusedCluster {
 
     /** A warning if the cluster has faults: a reset does not heal them, and this cluster cannot be replaced. */
     private Optional<String> activeFaults(Cluster cluster) {
-        List<String> faults = cluster.directory().activeFaults();
+        List<String> faults = ClusterDirectory.of(cluster).activeFaults();
         return faults.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Cluster " + name + " has active faults: " + String.join(", ", faults)

@@ -5,8 +5,10 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.cluster.internal.ShellWord;
@@ -43,7 +45,7 @@ final class Backup {
      * @throws EnvironmentUnusableException if that fails; the cluster must not be reset then
      */
     void save() {
-        Path backups = cluster.directory().path().resolveSibling(FOLDER);
+        Path backups = ClusterDirectory.of(cluster).path().resolveSibling(FOLDER);
         Path folder = backups.resolve(
                 cluster.name() + "-" + TIME.format(cluster.timeline().instant()));
         try {
@@ -77,7 +79,7 @@ final class Backup {
     /** Waits for leaders: the reset may just have started the servers. */
     private boolean holdsSomething() {
         return Waiting.await("an answer of the leaders")
-                .atMost(cluster.readiness().withSlack(ClusterReset.LIMIT))
+                .atMost(Readiness.of(cluster).withSlack(ClusterReset.LIMIT))
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(
                         () -> inNomad()
@@ -95,7 +97,7 @@ final class Backup {
                 || !cluster.nomad()
                         .operator()
                         .schedulerConfiguration()
-                        .equals(cluster.nomadSystem().timers().initialScheduler())
+                        .equals(AgentSystem.nomad(cluster).timers().initialScheduler())
                 || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
                         && !cluster.nomad().nodePools().unused().isEmpty())
                 || (VersionFacts.DYNAMIC_HOST_VOLUMES.holdsOnAllServers(cluster.topology())

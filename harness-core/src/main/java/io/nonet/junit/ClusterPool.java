@@ -1,6 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
@@ -406,7 +407,7 @@ final class ClusterPool implements AutoCloseable {
 
         private Cluster reset(String current, TestRun run) {
             Cluster cluster = launcher().attach(current, run.timeline());
-            List<String> faults = cluster.directory().activeFaults();
+            List<String> faults = ClusterDirectory.of(cluster).activeFaults();
             if (!faults.isEmpty()) {
                 throw new StateNotRestoredException(
                         current, "has faults that an earlier test did not close: " + String.join(", ", faults));

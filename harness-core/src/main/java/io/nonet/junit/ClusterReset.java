@@ -3,10 +3,12 @@ package io.nonet.junit;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.egress.RefusedCalls;
@@ -89,12 +91,12 @@ final class ClusterReset {
             if (!removeLeftovers()) {
                 Waiting.await("clean state of cluster " + cluster.name())
                         .pollInterval(POLL)
-                        .atMost(cluster.readiness().withSlack(LIMIT))
+                        .atMost(Readiness.of(cluster).withSlack(LIMIT))
                         .until(this::removeLeftovers);
             }
             RefusedCalls.forget(cluster);
             Duration left = LIMIT.minus(cluster.timeline().since(start));
-            cluster.readiness().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
+            Readiness.of(cluster).recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             // The readiness check itself writes a key.
             if (cluster.topology().hasConsul()) {
                 cluster.consul().kv().deleteRecursively("");
@@ -118,7 +120,7 @@ final class ClusterReset {
      * @throws StateNotRestoredException if it does not get ready
      */
     void recover() {
-        List<String> faults = cluster.directory().activeFaults();
+        List<String> faults = ClusterDirectory.of(cluster).activeFaults();
         if (!faults.isEmpty()) {
             cluster.timeline()
                     .record(Observation.Step.warning(
@@ -126,7 +128,7 @@ final class ClusterReset {
             return;
         }
         try {
-            cluster.readiness().despiteDrains().recover(LIMIT);
+            Readiness.of(cluster).despiteDrains().recover(LIMIT);
         } catch (NotReadyException e) {
             throw notInTime(e.problems());
         }
@@ -144,11 +146,11 @@ final class ClusterReset {
      */
     private void startServices(NodeSpec node) {
         List<Service> services = Service.of(cluster.topology(), node);
-        boolean answering = cluster.systems().stream()
+        boolean answering = AgentSystem.all(cluster).stream()
                 .filter(system -> services.contains(system.service()))
                 .allMatch(system -> system.answers(node));
         if (!answering || node.is(Role.NOMAD_CLIENT)) {
-            Machine machine = cluster.machine(node);
+            Machine machine = Machine.of(cluster, node);
             if (machine.services().revive(services).containsKey(Service.DOCKERD)) {
                 startedEngines.add(machine);
             }
@@ -169,7 +171,7 @@ final class ClusterReset {
         List<String> found = new ArrayList<>();
         try {
             // Nomad's leftovers are named first, since it registers services in Consul.
-            List<AgentSystem> systems = new ArrayList<>(cluster.systems());
+            List<AgentSystem> systems = new ArrayList<>(AgentSystem.all(cluster));
             Collections.reverse(systems);
             Parallel.map(systems, AgentSystem::removeLeftovers).forEach(found::addAll);
             found.addAll(startingEngines());
@@ -206,7 +208,7 @@ final class ClusterReset {
         return new StateNotRestoredException(
                 cluster.name(),
                 "could not be restored within "
-                        + cluster.readiness().withSlack(LIMIT).toSeconds() + " s:\n  - "
+                        + Readiness.of(cluster).withSlack(LIMIT).toSeconds() + " s:\n  - "
                         + String.join("\n  - ", problems));
     }
 

@@ -9,6 +9,9 @@ import io.nonet.client.RaftServer;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterClients;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.internal.Repair;
@@ -38,7 +41,7 @@ final class QuickVotes implements AutoCloseable {
 
     /** Does nothing if all servers have their votes. */
     void begin() {
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             try {
                 // The return of a server often causes an election.
                 Waiting.await("the leaders")
@@ -60,12 +63,12 @@ final class QuickVotes implements AutoCloseable {
                 .toList();
         List<NodeSpec> away = system.servers().stream()
                 .filter(server -> voters.stream().noneMatch(voter -> voter.address()
-                        .startsWith(cluster.machine(server).address() + ":")))
+                        .startsWith(Machine.of(cluster, server).address() + ":")))
                 .toList();
         if (away.isEmpty()) {
             return;
         }
-        Access access = cluster.directory().read();
+        Access access = ClusterDirectory.of(cluster).read();
         HttpApi api = HttpApi.at(system.url(leader), MutualTls.client(access.operator(), access.caCertificatePem()))
                 .withHeader(
                         "X-" + system.agent().title() + "-Token",
@@ -77,7 +80,7 @@ final class QuickVotes implements AutoCloseable {
                 "let " + system.agent().title() + " give votes at once during the reset",
                 api.put(SETTINGS).json(settings.deepCopy().put("ServerStabilizationTime", "0s"))::send);
         // Until it has joined again, it knows no leader, and would hold a call of the reset for up to 10 s.
-        cluster.askServersOtherThan(away.get(0));
+        ClusterClients.of(cluster).askServersOtherThan(away.get(0));
     }
 
     @Override

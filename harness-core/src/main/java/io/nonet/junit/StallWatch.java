@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.cluster.internal.TimingError;
@@ -17,7 +18,7 @@ final class StallWatch {
 
     StallWatch(Cluster cluster) {
         this.cluster = cluster;
-        this.before = cluster.timeStalled();
+        this.before = Machine.totalTimeStalled(cluster);
     }
 
     /** Returns what the test fails with. A scenario that was only late after a stall proves nothing; a user's test gets a warning. */
@@ -27,7 +28,7 @@ final class StallWatch {
                 .snapshot()
                 .values(Observation.JobTried.class)
                 .isEmpty();
-        if (cluster.timeStalled().compareTo(before) <= 0 || TestFailure.isAbort(failure) || isTrial) {
+        if (Machine.totalTimeStalled(cluster).compareTo(before) <= 0 || TestFailure.isAbort(failure) || isTrial) {
             return failure;
         }
         if (!isScenario) {

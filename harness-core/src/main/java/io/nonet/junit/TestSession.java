@@ -1,6 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -95,10 +96,10 @@ final class TestSession implements AutoCloseable {
                     "Annotate the class that sets up the cluster with @Execution(SAME_THREAD).");
         }
         Cluster cluster = run.cluster();
-        cluster.recordOn(test.timeline());
+        ClusterParts.of(cluster).recordOn(test.timeline());
         run.timeline().snapshot().values(Placed.class).stream().distinct().forEach(test.timeline()::record);
         test.use(cluster, () -> {
-            cluster.recordOn(run.timeline());
+            ClusterParts.of(cluster).recordOn(run.timeline());
             turns.release();
         });
         new ClusterReset(cluster).recover();

@@ -102,7 +102,7 @@ class AgentUpgradeTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kept)))
                 .isEqualTo("rw-------");
 
-        cluster.directory().delete();
+        ClusterDirectory.of(cluster).delete();
         assertThat(folder.resolve(".nonet")).doesNotExist();
     }
 
@@ -131,7 +131,7 @@ class AgentUpgradeTest {
     @Test
     void completesAnUpgradeThatWasKilledBeforeTheRestart() {
         Cluster cluster = cluster();
-        cluster.recordUpgrade(NODE, Agent.CONSUL, "1.15.4");
+        ClusterParts.of(cluster).recordUpgrade(NODE, Agent.CONSUL, "1.15.4");
 
         upgrade(cluster, "1.15.4");
 

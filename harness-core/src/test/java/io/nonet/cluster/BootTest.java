@@ -73,7 +73,7 @@ class BootTest {
                         waiting.interrupt();
                     }
                 }));
-        Readiness readiness = cluster.readiness();
+        Readiness readiness = Readiness.of(cluster);
         armed.set(true);
         try {
             assertThatThrownBy(() -> readiness.await(Duration.ofSeconds(20)))
@@ -121,15 +121,16 @@ class BootTest {
     /** Boots machines with this status of every service; NEW stands for a new number. The clock advances by a second at each reading. */
     private static Boot boot(Topology topology, String status) {
         AtomicLong nanos = new AtomicLong();
-        Cluster cluster = new Cluster(
-                topology,
-                DockerProvisioner.connect(),
-                topology.nodes().stream()
-                        .<Machine>map(node -> new Supervised(node, status))
-                        .toList(),
-                ClusterDirectory.of(Path.of("nowhere"), topology.name()),
-                new Timeline(Clock.systemUTC(), () -> nanos.addAndGet(1_000_000_000)),
-                () -> {});
+        Cluster cluster = new ClusterParts(
+                        topology,
+                        DockerProvisioner.connect(),
+                        topology.nodes().stream()
+                                .<Machine>map(node -> new Supervised(node, status))
+                                .toList(),
+                        ClusterDirectory.of(Path.of("nowhere"), topology.name()),
+                        new Timeline(Clock.systemUTC(), () -> nanos.addAndGet(1_000_000_000)),
+                        () -> {})
+                .cluster();
         return new Boot(cluster);
     }
 

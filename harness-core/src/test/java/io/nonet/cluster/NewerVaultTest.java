@@ -104,7 +104,7 @@ class NewerVaultTest {
     private Vault vault() {
         URI address = URI.create("https://127.0.0.1:" + server.getPort());
         Cluster cluster = StandingCluster.of(TOPOLOGY, folder, node -> new Served(node, address), System::nanoTime);
-        cluster.directory()
+        ClusterDirectory.of(cluster)
                 .writeTokens(
                         Map.of(TokenNames.VAULT_OPERATOR, "a-root-token", TokenNames.NOMAD_IN_VAULT, "another-token"));
         return cluster.vault();

@@ -30,7 +30,7 @@ class OperationsTest {
     void whatIsLeftOfAFailedOperationIsUnfinished() {
         failAtB();
 
-        assertThat(cluster.operations().unfinished()).singleElement().satisfies(left -> {
+        assertThat(Operations.of(cluster).unfinished()).singleElement().satisfies(left -> {
             assertThat(left.arguments()).containsExactly("node", "replace", "b", "c", "--keep-data");
             assertThat(left.isRunning()).isFalse();
         });
@@ -38,16 +38,16 @@ class OperationsTest {
 
     @Test
     void anOperationIsRecordedWhileItRunsAndNotAfterwards() {
-        run(replace("a"), () -> assertThat(cluster.directory().readUnfinished())
+        run(replace("a"), () -> assertThat(ClusterDirectory.of(cluster).readUnfinished())
                 .singleElement()
                 .matches(UnfinishedOperation::isRunning));
 
-        assertThat(cluster.directory().unfinished()).doesNotExist();
+        assertThat(ClusterDirectory.of(cluster).unfinished()).doesNotExist();
     }
 
     @Test
     void aRefusedOperationIsNotRecorded() {
-        Operations operations = cluster.operations();
+        Operations operations = Operations.of(cluster);
 
         assertThatThrownBy(() ->
                         operations.run(replace("a"), () -> operations.refuse("No.", "Wait."), () -> changed.add("a")))
@@ -64,25 +64,25 @@ class OperationsTest {
         assertThatThrownBy(() -> run(replace("d"), () -> changed.add("refused")))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("nonet node replace b c --keep-data");
-        cluster.operations().forced(() -> run(replace("d"), () -> changed.add("forced")));
+        Operations.of(cluster).forced(() -> run(replace("d"), () -> changed.add("forced")));
         run(replace("b", "c"), () -> changed.add("finished"));
         run(replace("d"), () -> changed.add("free"));
 
         assertThat(changed).containsExactly("forced", "finished", "free");
-        assertThat(cluster.operations().unfinished()).isEmpty();
+        assertThat(Operations.of(cluster).unfinished()).isEmpty();
     }
 
     @Test
     void aDamagedRecordIsNamed() {
-        cluster.directory().write(cluster.directory().unfinished(), "[{".getBytes(UTF_8));
+        ClusterDirectory.of(cluster).write(ClusterDirectory.of(cluster).unfinished(), "[{".getBytes(UTF_8));
 
-        assertThatThrownBy(cluster.operations()::unfinished)
+        assertThatThrownBy(Operations.of(cluster)::unfinished)
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("unfinished.json");
     }
 
     private void failAtB() {
-        assertThatThrownBy(() -> cluster.operations().asOne(replace("a", "b", "c"), () -> {
+        assertThatThrownBy(() -> Operations.of(cluster).asOne(replace("a", "b", "c"), () -> {
                     run(replace("a"), () -> {});
                     run(replace("b"), () -> {
                         throw new MachineException("b", "it does not start");
@@ -93,7 +93,7 @@ class OperationsTest {
 
     /** As a part of itself, since only a whole asks the agents for their leaders. */
     private void run(UnfinishedOperation operation, Runnable changes) {
-        cluster.operations().asOne(operation, () -> cluster.operations().run(operation, () -> {}, changes));
+        Operations.of(cluster).asOne(operation, () -> Operations.of(cluster).run(operation, () -> {}, changes));
     }
 
     private static UnfinishedOperation replace(String... nodes) {

@@ -176,7 +176,7 @@ class ReadinessTest {
     @CsvSource({"FAILED, 59, false", "FAILED, 60, true", "LEAVING, 15, false", "LEAVING, 16, true", "ALIVE, 99, false"})
     void helpsOnlyOnceGossipHasHadItsTimeOrIsStuck(MemberStatus status, int seconds, boolean helps) {
         AtomicLong nanos = new AtomicLong();
-        cluster.recordOn(new Timeline(Clock.systemUTC(), nanos::get));
+        ClusterParts.of(cluster).recordOn(new Timeline(Clock.systemUTC(), nanos::get));
         seen = Map.of("consul-0", ALL, "consul-1", ALL, "consul-2", ALL);
         lastSeenByFirst = status;
         RecoveryRepair help = new RecoveryRepair(cluster, Duration.ofMinutes(1));

@@ -81,7 +81,7 @@ class SlowAgentsTest {
             true  | {"links": {"effect": {"type": "latency"}, "partition": {"ways": [{"from": "host", "to": "consul-0"}]}}}
             """)
     void onlyAFaultThatSilencesItEndsTheWait(boolean isWaitedFor, String fault) throws IOException {
-        Files.writeString(cluster.directory().faults(), "[{\"id\": \"f1\", \"fault\": " + fault + "}]");
+        Files.writeString(ClusterDirectory.of(cluster).faults(), "[{\"id\": \"f1\", \"fault\": " + fault + "}]");
         assertThat(system.answers(first)).isEqualTo(isWaitedFor);
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -132,7 +134,7 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
 
     /** A client whose heartbeat is over 30 s late retries only every 30 to 60 s. Slower timers make the fault last that long. */
     private Bound afterLongSilence(Bound usual) {
-        return cluster.nomadSystem().timers().clientGivenUp().toSeconds() <= 30
+        return AgentSystem.nomad(cluster).timers().clientGivenUp().toSeconds() <= 30
                 ? usual
                 : new Bound(usual.limit() + 60, "s", usual.formula() + " + 60 s between late heartbeats");
     }
@@ -177,7 +179,7 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
     /** The numbers of the tasks that run as processes on these nodes, in order, including those that Nomad does not know. */
     private List<Integer> taskProcesses(List<NodeSpec> nodes) {
         return nodes.stream()
-                .flatMap(node -> MachineProcess.matching(cluster.machine(node), PROCESS).stream())
+                .flatMap(node -> MachineProcess.matching(Machine.of(cluster, node), PROCESS).stream())
                 .map(MachineProcess::commandLine)
                 .map(line -> Integer.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
                 .sorted()

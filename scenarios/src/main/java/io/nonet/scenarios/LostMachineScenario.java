@@ -7,6 +7,8 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterClients;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
@@ -48,8 +50,8 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     void aFollowersMachineIsLost() {
         RunningJob job = runOnEachMachine();
         Replacement replacement = Replacement.expected(cluster, story);
-        NodeSpec lost = without(leader(cluster.nomadSystem()), clients()).get(0);
-        Bound bound = Replacement.bySameLeader(cluster.nomadSystem().timers(), Duration.ZERO);
+        NodeSpec lost = without(leader(AgentSystem.nomad(cluster)), clients()).get(0);
+        Bound bound = Replacement.bySameLeader(AgentSystem.nomad(cluster).timers(), Duration.ZERO);
         replacement.awaitHeartbeats(List.of(lost));
         lose(lost, injection -> {
             step(
@@ -65,8 +67,8 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     @DisplayName("the tasks of the lost machine of Nomad's leader wait for the new leader's grace time")
     void theLeadersMachineIsLost() {
         RunningJob job = runOnEachMachine();
-        NodeSpec lost = leader(cluster.nomadSystem());
-        AgentTimers timers = cluster.nomadSystem().timers();
+        NodeSpec lost = leader(AgentSystem.nomad(cluster));
+        AgentTimers timers = AgentSystem.nomad(cluster).timers();
         Duration usual = Duration.ofSeconds(
                 Math.round(Replacement.bySameLeader(timers, Duration.ZERO).limit()));
         premise(
@@ -100,7 +102,7 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
         List<NodeSpec> others = without(lost, clients());
         List<RaftSteps> systems = List.of(RaftSteps.consul(cluster, story), RaftSteps.nomad(cluster, story));
         systems.forEach(raft -> raft.recordLeader(raft.leader()));
-        cluster.askServersOtherThan(lost);
+        ClusterClients.of(cluster).askServersOtherThan(lost);
         Map<RaftSteps, WriteTraffic> written = new LinkedHashMap<>();
         try (var injection = inject("cut the power of " + lost.name(), new MachineFault(lost.name()))) {
             premise("the machine is down", injection::awaitEffect);
@@ -112,8 +114,8 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
                     await(
                             "a failed member",
                             WorkloadSteps.GET_HEALTHY.plus(
-                                    cluster.consulSystem().timers().slack())),
-                    () -> assertThat(cluster.consulSystem().members(others.get(0)))
+                                    AgentSystem.consul(cluster).timers().slack())),
+                    () -> assertThat(AgentSystem.consul(cluster).members(others.get(0)))
                             .noneMatch(member -> member.name().equals(lost.name()) && member.isAlive()));
             meanwhile.accept(injection);
             step("start the machine again", injection::heal);
@@ -145,7 +147,7 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
                 "each task has one process after the machine's return",
                 Safety.within(await("running tasks", WorkloadSteps.GET_HEALTHY), () -> {
                     assertThat(nodes(job)).hasSize(COUNT);
-                    assertThat(cluster.machines().stream()
+                    assertThat(Machine.all(cluster).stream()
                                     .flatMap(machine -> MachineProcess.matching(machine, "sleep 86421").stream()))
                             .as("processes")
                             .hasSize(COUNT);
@@ -155,7 +157,7 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     /** The client of each allocation that Nomad takes for running. */
     private static List<String> nodes(RunningJob job) {
         return job.allocations().stream()
-                .filter(RunningJob::isMeantToRunAndDoes)
+                .filter(Allocation::isMeantToRunAndDoes)
                 .map(Allocation::nodeName)
                 .toList();
     }

@@ -7,6 +7,7 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -116,7 +117,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
      */
     private List<String> names(AgentSystem system, NodeSpec asked, Predicate<RaftServer> filter) {
         Map<String, String> byAddress = system.servers().stream()
-                .collect(toMap(server -> cluster.machine(server).address(), NodeSpec::name));
+                .collect(toMap(server -> Machine.of(cluster, server).address(), NodeSpec::name));
         return system.configuration(asked).servers().stream()
                 .filter(filter)
                 .map(server -> server.address().substring(0, server.address().indexOf(':')))

@@ -59,11 +59,11 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     private static final int ENOUGH_ATTEMPTS = 5;
 
     public static RaftSteps consul(Cluster cluster, Story story) {
-        return new RaftSteps(cluster, story, cluster.consulSystem());
+        return new RaftSteps(cluster, story, AgentSystem.consul(cluster));
     }
 
     public static RaftSteps nomad(Cluster cluster, Story story) {
-        return new RaftSteps(cluster, story, cluster.nomadSystem());
+        return new RaftSteps(cluster, story, AgentSystem.nomad(cluster));
     }
 
     /** Finds the leader that all servers agree on, as a step. */

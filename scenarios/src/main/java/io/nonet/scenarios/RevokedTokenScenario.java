@@ -9,7 +9,9 @@ import io.nonet.client.consul.ConsulAcl;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
@@ -102,7 +104,7 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
             check(
                     "their clients log that Consul refuses them",
                     await("a refusal in the log", FORGOTTEN),
-                    () -> assertThat(clients()).anyMatch(client -> cluster.machine(client)
+                    () -> assertThat(clients()).anyMatch(client -> Machine.of(cluster, client)
                             .log(Service.NOMAD, 50)
                             .contains("ACL not found")));
             check("their service is not in Consul", () -> assertThat(
@@ -118,7 +120,7 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
                 assertThat(traffic.failures()).isEmpty();
             });
 
-            step("create the tokens again", cluster.consulSystem()::restoreTokens);
+            step("create the tokens again", AgentSystem.consul(cluster)::restoreTokens);
             check(
                     "the new service appears in Consul",
                     await("registered instances", WorkloadSteps.GET_HEALTHY),
@@ -142,7 +144,7 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
                 String probe =
                         "curl -s -o /dev/null -w '%{http_code}' --header @/etc/nonet/consul-token-header --cacert $CONSUL_CACERT"
                                 + " --cert $CONSUL_CLIENT_CERT --key $CONSUL_CLIENT_KEY $CONSUL_HTTP_ADDR/v1/agent/services";
-                assertThat(cluster.machine(client)
+                assertThat(Machine.of(cluster, client)
                                 .exec(SOON, List.of("sh", "-c", probe))
                                 .stdout())
                         .as("status on %s", client.name())
@@ -162,7 +164,7 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
     private List<String> running(JobSpec job) {
         return cluster.nomad().allocations().list().stream()
                 .filter(one -> one.jobId().equals(job.id()))
-                .filter(RunningJob::isMeantToRunAndDoes)
+                .filter(Allocation::isMeantToRunAndDoes)
                 .map(Allocation::id)
                 .toList();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.RaftStatistics;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -79,7 +80,7 @@ final class RollingRestart implements ClusterStory {
         return raft.clients().stream()
                 .collect(toMap(
                         NodeSpec::name,
-                        client -> MachineProcess.matching(raft.cluster().machine(client), "nginx: master")));
+                        client -> MachineProcess.matching(Machine.of(raft.cluster(), client), "nginx: master")));
     }
 
     private static void whileClientsWrite(RaftSteps raft, Consumer<RollingRestart> restartAll) {
@@ -149,6 +150,6 @@ final class RollingRestart implements ClusterStory {
     }
 
     private String process(NodeSpec node) {
-        return cluster().machine(node).services().processId(system.service());
+        return Machine.of(cluster(), node).services().processId(system.service());
     }
 }

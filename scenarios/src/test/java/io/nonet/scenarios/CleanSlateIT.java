@@ -15,6 +15,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.NodeState;
@@ -92,17 +93,17 @@ class CleanSlateIT {
                         configuration.with(configuration.preemptionConfig().withServices(true)));
 
         NodeSpec client = cluster.topology().nomadClients().get(0);
-        cluster.machine("consul-0")
+        Machine.of(cluster, "consul-0")
                 .run(Duration.ofSeconds(10), "no maintenance mode", List.of("consul", "maint", "-enable"));
-        cluster.machine(client).services().stop(Service.DOCKERD);
-        cluster.machine(client).services().killAndKeepDown(Service.CONSUL);
+        Machine.of(cluster, client).services().stop(Service.DOCKERD);
+        Machine.of(cluster, client).services().killAndKeepDown(Service.CONSUL);
         NodeStub other = nomad.nodes().list().stream()
                 .filter(node -> !node.name().equals(client.name()))
                 .findFirst()
                 .orElseThrow();
         nomad.nodes().setEligible(other.id(), false);
-        cluster.machine(other.name()).services().pause(Service.DOCKERD);
-        cluster.machine(cluster.topology().nomadServers().get(0)).services().stop(Service.LINK);
+        Machine.of(cluster, other.name()).services().pause(Service.DOCKERD);
+        Machine.of(cluster, cluster.topology().nomadServers().get(0)).services().stop(Service.LINK);
     }
 
     @Test
@@ -130,8 +131,8 @@ class CleanSlateIT {
         assertThat(consul.catalog().services()).containsOnlyKeys("consul", "nomad", "nomad-client");
         assertThat(nomad.nodes().list()).allMatch(NodeStub::isEligible);
         assertThat(cluster.topology().nomadClients())
-                .allMatch(client -> cluster.machine(client).services().isRunning(Service.DOCKERD))
-                .noneMatch(client -> cluster.machine(client).services().isPaused(Service.DOCKERD));
+                .allMatch(client -> Machine.of(cluster, client).services().isRunning(Service.DOCKERD))
+                .noneMatch(client -> Machine.of(cluster, client).services().isPaused(Service.DOCKERD));
         assertThat(consul.kv()
                         .acquire(
                                 "left/locked",
@@ -143,7 +144,7 @@ class CleanSlateIT {
     @Test
     @Order(3)
     void leavesAMachineStopped(Cluster cluster) {
-        Machine machine = cluster.machine("consul-0");
+        Machine machine = Machine.of(cluster, "consul-0");
         machine.exec(Duration.ofSeconds(10), List.of("sh", "-c", "kill 1"));
         await().until(() -> !machine.isUp());
     }
@@ -157,7 +158,7 @@ class CleanSlateIT {
             assertThat(step.error())
                     .hasValueSatisfying(error -> assertThat(error).contains("replaced", "consul-0"));
         });
-        assertThat(cluster.readiness().problems()).isEmpty();
+        assertThat(Readiness.of(cluster).problems()).isEmpty();
     }
 
     @Test
@@ -179,7 +180,7 @@ class CleanSlateIT {
     @Order(7)
     void leavesAClientThatHasLostItsData(Cluster cluster, NomadClient nomad) {
         sharedName = cluster.name();
-        Machine client = cluster.machine("nomad-client-1");
+        Machine client = Machine.of(cluster, "nomad-client-1");
         client.services().killAndKeepDown(Service.NOMAD);
         client.run(Duration.ofSeconds(10), "cannot remove the data", List.of("rm", "-rf", "/var/lib/nomad/client"));
         client.services().revive(List.of(Service.NOMAD));

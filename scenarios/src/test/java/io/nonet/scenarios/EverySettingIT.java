@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.client.GoDuration;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -130,7 +131,7 @@ class EverySettingIT {
         String command =
                 "curl -s --cacert /etc/nonet/tls/ca.pem --cert /etc/nonet/tls/node.pem --key /etc/nonet/tls/node-key.pem https://127.0.0.1:%d/v1/agent/self";
         JsonNode report = new JsonMapper()
-                .readTree(cluster.machine(node)
+                .readTree(Machine.of(cluster, node)
                         .exec(
                                 Duration.ofSeconds(30),
                                 List.of("sh", "-c", command.formatted(agent == Agent.CONSUL ? 8501 : 4646)))

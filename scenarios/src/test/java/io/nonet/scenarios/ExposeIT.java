@@ -25,6 +25,7 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Listening;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.Readiness;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.docker.EngineConnection;
 import io.nonet.docker.Labels;
@@ -151,7 +152,7 @@ class ExposeIT {
                         .listContainersCmd()
                         .withLabelFilter(Map.of(Labels.CLUSTER, cluster.name()))
                         .exec())
-                .hasSameSizeAs(cluster.machines());
+                .hasSameSizeAs(Machine.all(cluster));
 
         int port = payments.getAddress().getPort();
         InetSocketAddress address = cluster.expose("db", db, 5432);
@@ -191,7 +192,7 @@ class ExposeIT {
     @Order(3)
     void isolatingAServiceOfAServerFailsItsChecks(Cluster cluster) {
         NodeSpec server = cluster.node("consul-0");
-        Machine machine = cluster.machine(server);
+        Machine machine = Machine.of(cluster, server);
         cluster.shell(server).write("/tmp/own.conf", "events {} http { server { listen 7000; return 200; } }");
         cluster.shell(server).run("nginx -c /tmp/own.conf");
         for (String host : List.of(machine.address(), "127.0.0.1")) {
@@ -222,7 +223,7 @@ class ExposeIT {
         String target = address.getHostString() + ":" + address.getPort();
         assertThat(get(cluster, CLIENT, target)).isEqualTo("paid");
 
-        cluster.readiness().await(LIMIT);
+        Readiness.of(cluster).await(LIMIT);
         NodeSpec added = NodeChanges.on(cluster).add(Role.NOMAD_CLIENT);
         assertThat(get(cluster, added.name(), target)).isEqualTo("paid");
         assertThat(get(cluster, CLIENT, target)).isEqualTo("paid");
@@ -273,14 +274,14 @@ class ExposeIT {
     }
 
     private static String get(Cluster cluster, String node, String target) {
-        return cluster.machine(node)
+        return Machine.of(cluster, node)
                 .exec(LIMIT, List.of("curl", "-s", "-m", "5", target))
                 .stdout()
                 .strip();
     }
 
     private static ExecResult onClient(Cluster cluster, String script) {
-        return cluster.machine(CLIENT).exec(LIMIT, List.of("sh", "-c", script));
+        return Machine.of(cluster, CLIENT).exec(LIMIT, List.of("sh", "-c", script));
     }
 
     private static void await(ThrowingRunnable assertion) {

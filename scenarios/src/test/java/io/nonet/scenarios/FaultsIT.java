@@ -11,6 +11,7 @@ import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.Drift;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.FaultException;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
@@ -29,8 +30,10 @@ import io.nonet.client.MemberStatus;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.docker.SideContainer;
 import io.nonet.junit.NonetTest;
@@ -70,7 +73,7 @@ class FaultsIT {
 
     @AfterEach
     void awaitReady() {
-        cluster.readiness().recover(READY_AGAIN);
+        Readiness.of(cluster).recover(READY_AGAIN);
     }
 
     @Test
@@ -89,19 +92,19 @@ class FaultsIT {
     void aWaitGivesAnAgentTheTimeToRestoreItsNodeInTheCatalog() {
         Awaitility.await("the catalog lacks a node").atMost(READY_AGAIN).untilAsserted(() -> {
             cluster.consul().catalog().deregister("nomad-client-0");
-            assertThat(cluster.readiness().problems())
+            assertThat(Readiness.of(cluster).problems())
                     .singleElement()
                     .asString()
                     .contains("nomad-client-0");
         });
 
-        assertThat(cluster.readiness().heal(Duration.ofSeconds(10))).isPresent();
+        assertThat(Readiness.of(cluster).heal(Duration.ofSeconds(10))).isPresent();
     }
 
     @Test
     void recordsThatAFaultEndedBeforeItWasHealed() {
         ProcessFault pause = new ProcessFault("nomad-client-1", Service.NOMAD, ProcessFault.Action.PAUSE);
-        Runnable resume = () -> cluster.machine("nomad-client-1").services().resume(Service.NOMAD);
+        Runnable resume = () -> Machine.of(cluster, "nomad-client-1").services().resume(Service.NOMAD);
 
         assertThat(healedAfter(CUT, () -> {})).containsExactly("healed");
         assertThat(healedAfter(CUT, () -> new LinkControl(cluster).force(Map.of())))
@@ -148,7 +151,7 @@ class FaultsIT {
             cut.heal();
 
             assertThat(slow.awaitEffect()).contains("latency 100 ms");
-            assertThat(Chaos.on(cluster).injection(cut.id())).isEmpty();
+            assertThat(FaultInjector.on(cluster).injection(cut.id())).isEmpty();
             slow.heal();
             slow.awaitHealed();
         }
@@ -217,7 +220,7 @@ class FaultsIT {
 
     @Test
     void onlyNonetsOwnCommandsControlToxiproxy() {
-        Machine client = cluster.machine("nomad-client-0");
+        Machine client = Machine.of(cluster, "nomad-client-0");
         String own = "curl -fs -m 2 http://127.0.0.1:8474/proxies";
         String byAddress = own.replace("127.0.0.1", client.address());
 
@@ -241,7 +244,7 @@ class FaultsIT {
     void restartsAHangingToxiproxy() {
         try (Injection cut = chaos.inject(CUT)) {
             cut.awaitEffect();
-            cluster.machine("consul-1").services().pause(Service.LINK);
+            Machine.of(cluster, "consul-1").services().pause(Service.LINK);
 
             cut.heal();
 
@@ -251,7 +254,7 @@ class FaultsIT {
 
     @Test
     void aMachineKeepsItsAddressAndFiles() {
-        Machine machine = cluster.machine("consul-2");
+        Machine machine = Machine.of(cluster, "consul-2");
         String address = machine.address();
         machine.exec(COMMAND, List.of("cp", "/etc/hostname", "/var/lib/consul/kept"));
         machine.run(COMMAND, "cannot write to /run", List.of("touch", "/run/forgotten"));
@@ -260,7 +263,7 @@ class FaultsIT {
             down.heal();
             assertThat(down.awaitHealed()).contains(address);
         }
-        cluster.readiness().recover(READY_AGAIN);
+        Readiness.of(cluster).recover(READY_AGAIN);
         assertThat(machine.exec(COMMAND, List.of("ls", "/run")).stdout())
                 .contains("lock")
                 .doesNotContain("forgotten");
@@ -274,10 +277,10 @@ class FaultsIT {
     void aConnectionToADeadMachineFailsSoon() {
         // An attempt ends after two SYNs, 3 s. Some attempts by gossip may come first.
         Duration limit = Duration.ofSeconds(3).multipliedBy(4);
-        String dead = cluster.machine("nomad-client-0").address();
+        String dead = Machine.of(cluster, "nomad-client-0").address();
         try (Injection down = chaos.inject(new MachineFault("nomad-client-0"))) {
             // Right after the injection: later the kernel itself reports that there is no route.
-            ExecResult probe = cluster.machine("nomad-server-0")
+            ExecResult probe = Machine.of(cluster, "nomad-server-0")
                     .exec(
                             limit.plus(COMMAND),
                             List.of(PROBE, Long.toString(limit.toMillis()), "close:" + dead + ":8301"));
@@ -291,14 +294,14 @@ class FaultsIT {
     /** Otherwise Nomad's client could kill a new process that has the id of one of its old plugins. */
     @Test
     void aRestartedClientUsesOtherProcessIds() {
-        Machine machine = cluster.machine("nomad-client-2");
+        Machine machine = Machine.of(cluster, "nomad-client-2");
         long before = processId(machine);
         try (Injection down = chaos.inject(new MachineFault("nomad-client-2"))) {
             down.awaitEffect();
             down.heal();
             down.awaitHealed();
         }
-        cluster.readiness().recover(READY_AGAIN);
+        Readiness.of(cluster).recover(READY_AGAIN);
 
         long range = Long.parseLong(sh(machine, "cat /proc/sys/kernel/pid_max"));
         assertThat(Math.abs(processId(machine) - before)).isGreaterThan(range / 4);
@@ -306,9 +309,9 @@ class FaultsIT {
 
     @Test
     void healAllFindsFaultsThatNobodyRecorded() {
-        cluster.machine("consul-0").services().pause(Service.CONSUL);
-        cluster.machine("nomad-server-0").services().killAndKeepDown(Service.NOMAD);
-        cluster.machine("consul-1").powerOff();
+        Machine.of(cluster, "consul-0").services().pause(Service.CONSUL);
+        Machine.of(cluster, "nomad-server-0").services().killAndKeepDown(Service.NOMAD);
+        Machine.of(cluster, "consul-1").powerOff();
 
         Healed healed = chaos.healAll();
 
@@ -324,8 +327,8 @@ class FaultsIT {
                 Injection full = chaos.inject(new DiskFault("consul-1", Service.CONSUL, DiskFault.Failure.FULL))) {
             frozen.awaitEffect();
             full.awaitEffect();
-            cluster.machine("consul-0").powerOff();
-            cluster.machine("consul-1").powerOff();
+            Machine.of(cluster, "consul-0").powerOff();
+            Machine.of(cluster, "consul-1").powerOff();
 
             Healed healed = chaos.healAll();
 
@@ -343,17 +346,20 @@ class FaultsIT {
             for (Injection each : List.of(killed, frozen, full, off)) {
                 each.awaitEffect();
             }
-            assertThat(chaos.drifts(chaos.active())).hasSize(4).noneMatch(Drift::lost);
+            assertThat(FaultInjector.on(cluster).drifts(chaos.active()))
+                    .hasSize(4)
+                    .noneMatch(Drift::lost);
 
-            cluster.machine("nomad-server-0").services().start(Service.NOMAD);
-            cluster.machine("nomad-client-0").services().resume(Service.NOMAD);
-            sh(cluster.machine("consul-1"), "kill -s KILL -- -$(cat /run/nonet-disk-consul.pid)");
-            cluster.machine("consul-2").powerOn();
+            Machine.of(cluster, "nomad-server-0").services().start(Service.NOMAD);
+            Machine.of(cluster, "nomad-client-0").services().resume(Service.NOMAD);
+            sh(Machine.of(cluster, "consul-1"), "kill -s KILL -- -$(cat /run/nonet-disk-consul.pid)");
+            Machine.of(cluster, "consul-2").powerOn();
 
             Awaitility.await("nodes that have lost their faults")
                     .atMost(READY_AGAIN)
-                    .untilAsserted(() ->
-                            assertThat(chaos.drifts(chaos.active())).hasSize(4).allMatch(Drift::lost));
+                    .untilAsserted(() -> assertThat(FaultInjector.on(cluster).drifts(chaos.active()))
+                            .hasSize(4)
+                            .allMatch(Drift::lost));
         }
     }
 
@@ -362,14 +368,14 @@ class FaultsIT {
         try (Injection cut = chaos.inject(
                 NetworkFault.of(TWO_NODES, new Scope(Scope.Protocols.UDP, Scope.Services.ALL), new Effect.Drop()))) {
             cut.awaitEffect();
-            Files.delete(cluster.directory().faults());
+            Files.delete(ClusterDirectory.of(cluster).faults());
 
             // Only one of the two nodes drops the datagrams.
-            List<String> adrift = chaos.adrift();
+            List<String> adrift = FaultInjector.on(cluster).adrift();
             assertThat(adrift).hasSize(1).isSubsetOf("consul-1", "nomad-client-0");
             assertThat(chaos.healAll().leftovers())
                     .containsExactly("the links of " + adrift.get(0) + " still had faults");
-            assertThat(chaos.adrift()).isEmpty();
+            assertThat(FaultInjector.on(cluster).adrift()).isEmpty();
         }
     }
 
@@ -381,7 +387,7 @@ class FaultsIT {
             disk.awaitEffect();
             files.awaitEffect();
             starved.awaitEffect();
-            Files.delete(cluster.directory().faults());
+            Files.delete(ClusterDirectory.of(cluster).faults());
 
             // A server may exit when it cannot write, and is then also reported as down.
             assertThat(chaos.healAll().leftovers())
@@ -420,7 +426,7 @@ class FaultsIT {
 
     @Test
     void aHealedDockerEngineAnswers() {
-        Machine client = cluster.machine("nomad-client-0");
+        Machine client = Machine.of(cluster, "nomad-client-0");
         for (Action action : List.of(Action.KILL, Action.PAUSE)) {
             try (Injection injection = chaos.inject(new ProcessFault("nomad-client-0", Service.DOCKERD, action))) {
                 assertThat(injection.awaitEffect()).endsWith("no answer");
@@ -443,7 +449,7 @@ class FaultsIT {
 
     @Test
     void restoresTheLimitOfOpenFiles() {
-        Machine machine = cluster.machine("consul-1");
+        Machine machine = Machine.of(cluster, "consul-1");
         String limit = "grep 'open files' /proc/$(cat /etc/service/consul/supervise/pid)/limits";
         String before = sh(machine, limit);
         try (Injection full = chaos.inject(new OpenFilesFault("consul-1", Agent.CONSUL))) {
@@ -456,12 +462,14 @@ class FaultsIT {
 
     @Test
     void cpuStarvationAlsoSlowsTheRestartedAgent() {
-        Machine machine = cluster.machine("nomad-server-1");
+        Machine machine = Machine.of(cluster, "nomad-server-1");
         try (Injection starved = chaos.inject(new CpuStarvationFault("nomad-server-1", Agent.NOMAD))) {
             assertThat(starved.awaitEffect()).matches("stopped at (4\\d|50) of 50 looks, .*");
             machine.services().kill(Service.NOMAD);
             starved.awaitEffect();
-            assertThat(chaos.drifts(chaos.active())).hasSize(1).noneMatch(Drift::lost);
+            assertThat(FaultInjector.on(cluster).drifts(chaos.active()))
+                    .hasSize(1)
+                    .noneMatch(Drift::lost);
             starved.heal();
             assertThat(starved.awaitHealed()).startsWith("stopped at 0 of 50 looks");
         }
@@ -471,9 +479,6 @@ class FaultsIT {
     @Test
     void containersDoNotSupportClockFaults() {
         ClockFault skew = new ClockFault("consul-0", Duration.ofMinutes(1));
-        assertThat(chaos.appliesTo(skew))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("clock of its host"));
-        assertThat(chaos.appliesTo(CUT)).isEmpty();
         assertThatThrownBy(() -> chaos.inject(skew))
                 .isInstanceOf(UnsupportedFaultException.class)
                 .hasMessageContaining("clock of its host");

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Readiness;
 import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.ImageStore;
 import io.nonet.docker.internal.ImageTransfer;
@@ -97,7 +99,7 @@ class ImagesIT {
 
     @Test
     void aClientRunsTheStoresLayersAndCannotChangeThem(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = cluster.machine("node-0");
+        Machine client = Machine.of(cluster, "node-0");
         buildLayers(cluster);
         assertThat(ClusterImages.of(cluster).provide(ClusterImages.name(image))).isTrue();
         String top = topLayer(client);
@@ -119,7 +121,7 @@ class ImagesIT {
             throws IOException, InterruptedException {
         buildLayers(cluster);
         List<String> search = List.of("grep", "-rlF", "--include=name", image, "/var/lib/nonet-store");
-        Machine client = cluster.machine("node-0");
+        Machine client = Machine.of(cluster, "node-0");
 
         try (HostImages host = HostImages.open()) {
             ImageStore.reserve(
@@ -138,7 +140,7 @@ class ImagesIT {
 
     @Test
     void aClientThatIsOffKeepsItsImage(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = cluster.machine("node-0");
+        Machine client = Machine.of(cluster, "node-0");
         buildLayers(cluster);
         ClusterImages.of(cluster).provide(ClusterImages.name(image));
 
@@ -152,7 +154,7 @@ class ImagesIT {
             client.powerOn();
         }
 
-        cluster.readiness().recover(Polling.READY_AGAIN);
+        Readiness.of(cluster).recover(Polling.READY_AGAIN);
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
@@ -162,7 +164,7 @@ class ImagesIT {
 
         try (HostImages host = HostImages.open()) {
             ImageStore.reserve(
-                    cluster.directory().path().resolve("../.."),
+                    ClusterDirectory.of(cluster).path().resolve("../.."),
                     host,
                     List.of(host.find(ClusterImages.name(image)).orElseThrow()),
                     () -> assertThat(isInUse()).isTrue());
@@ -178,7 +180,7 @@ class ImagesIT {
 
     @Test
     void aDamagedLayerIsUnpackedAgain(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = cluster.machine("node-0");
+        Machine client = Machine.of(cluster, "node-0");
         buildLayers(cluster);
         ClusterImages.of(cluster).provide(ClusterImages.name(image));
         shell(
@@ -204,7 +206,7 @@ class ImagesIT {
                 ImageStore.provide(
                         host,
                         host.find(ClusterImages.name(image)).orElseThrow(),
-                        List.of(cluster.machine("node-0")),
+                        List.of(Machine.of(cluster, "node-0")),
                         words -> {
                             if (words.endsWith("MB sent")) {
                                 readers.add(command);
@@ -221,7 +223,7 @@ class ImagesIT {
     /** As droplets and the clients of earlier releases get it. */
     @Test
     void aCopyHasTheSameFiles(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = cluster.machine("node-0");
+        Machine client = Machine.of(cluster, "node-0");
         buildLayers(cluster);
 
         try (HostImages host = HostImages.open()) {
@@ -305,7 +307,7 @@ class ImagesIT {
     }
 
     private String printedBy(Cluster cluster) {
-        return cluster.machine("node-0")
+        return Machine.of(cluster, "node-0")
                 .run(LIMIT, "cannot run the image", List.of("docker", "run", "--rm", "--network=none", image))
                 .strip();
     }

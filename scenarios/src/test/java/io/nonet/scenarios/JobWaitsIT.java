@@ -18,6 +18,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -169,7 +170,7 @@ class JobWaitsIT {
 
         void check(List<String> expected) {
             RunningJob submitted = RunningJob.run(cluster, first.file());
-            RunningJob before = submitted.model().isParent() ? submitted.dispatch() : submitted;
+            RunningJob before = SubmittedJobs.model(submitted).isParent() ? submitted.dispatch() : submitted;
             awaitEnd(before);
             RunningJob job = apply(before, submitted);
             String[] count = expected.get(2).split(" ", 2);
@@ -292,7 +293,7 @@ class JobWaitsIT {
             long version = change.equals("stop") ? 0 : version(job);
             List<Allocation> all = jobs.history(job.id()).allocations();
             List<Allocation> counted = all.stream()
-                    .filter(one -> lasts ? RunningJob.isMeantToRunAndDoes(one) : one.jobVersion() == version)
+                    .filter(one -> lasts ? one.isMeantToRunAndDoes() : one.jobVersion() == version)
                     .toList();
             assertThat(counted)
                     .hasSize(instances)

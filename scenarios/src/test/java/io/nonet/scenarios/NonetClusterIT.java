@@ -3,6 +3,7 @@ package io.nonet.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetCluster;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class NonetClusterIT {
 
     @Test
     void isReadyWhenTheTestStarts() {
-        assertThat(NONET.cluster().readiness().problems()).isEmpty();
+        assertThat(Readiness.of(NONET.cluster()).problems()).isEmpty();
     }
 
     @Test
@@ -44,6 +45,6 @@ class NonetClusterIT {
         } finally {
             System.setProperties(before);
         }
-        assertThat(running.readiness().problems()).isEmpty();
+        assertThat(Readiness.of(running).problems()).isEmpty();
     }
 }

@@ -8,7 +8,9 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.Polling;
 import java.io.IOException;
@@ -54,20 +56,20 @@ class OwnClientIT {
             assertThat(cluster.consulEndpoint(agent.node().name()).uri()).isEqualTo(agent.uri());
         }
         awaitAnswer(http);
-        cluster.readiness().recover(Polling.READY_AGAIN);
+        Readiness.of(cluster).recover(Polling.READY_AGAIN);
         NodeChanges.on(cluster).replace(agent.node(), NodeChanges.Address.NEW, NodeChanges.Data.NONE);
         awaitAnswer(http);
     }
 
     @Test
     void theDefaultClientFindsAnotherServerWithoutBeingTold() {
-        cluster.machine(agent.node()).powerOff();
+        Machine.of(cluster, agent.node()).powerOff();
         try {
             await("another leader", LIMIT)
                     .until(() -> !cluster.leaders().consulOfMost().equals(agent.node()));
             await("a write", LIMIT).untilAsserted(() -> cluster.consul().kv().put("written", "elsewhere"));
         } finally {
-            cluster.machine(agent.node()).powerOn();
+            Machine.of(cluster, agent.node()).powerOn();
         }
     }
 

@@ -16,6 +16,8 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.TaskEndedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -103,7 +105,7 @@ class OwnJobsIT {
                   }
                 }
                 """));
-        Machine client = cluster.machine("nomad-client-0");
+        Machine client = Machine.of(cluster, "nomad-client-0");
 
         await("the task's settings", HEALTHY).untilAsserted(() -> assertThat(
                         client.exec(SOON, List.of("cat", "/run/inherited")).stdout())
@@ -114,7 +116,7 @@ class OwnJobsIT {
     @Test
     void tasksOfTwoDriversShareABridgeNetwork(Cluster cluster) {
         DockerClient engine = EngineConnection.open();
-        loadShell(engine, cluster.machine("nomad-client-0"));
+        loadShell(engine, Machine.of(cluster, "nomad-client-0"));
         try {
             RunningJob job = RunningJob.run(cluster, job("""
                     count = 2
@@ -250,7 +252,7 @@ class OwnJobsIT {
                         + ends.formatted("prestart") + ends.formatted("poststart") + ends.formatted("poststop")));
 
         await("healthy after a restart", HEALTHY).untilAsserted(() -> {
-            job.requireTasksAlive();
+            StartWatch.requireTasksAlive(job);
             assertThat(job).hasHealthyAllocations(1);
             // The task may have ended since it looked healthy.
             assertThat(job.running())
@@ -273,8 +275,9 @@ class OwnJobsIT {
         assertThat(planned.endsByItself()).isTrue();
         assertThat(planned.count()).isEqualTo(times);
 
-        RunningJob work = RunningJob.run(cluster, planned.spec())
-                .work(new JobNeeds.Dispatch(Map.of("unit", "one"), Optional.empty()));
+        RunningJob work = SubmittedJobs.work(
+                RunningJob.run(cluster, planned.spec()),
+                new JobNeeds.Dispatch(Map.of("unit", "one"), Optional.empty()));
 
         await("the end of the work", HEALTHY).until(work::isOver);
         assertThat(work).hasCompletedAllocations(times);
@@ -294,14 +297,14 @@ class OwnJobsIT {
 
     private static void awaitDeadTask(RunningJob job) {
         await("the end of a task", HEALTHY).until(() -> {
-            job.requireTasksAlive();
+            StartWatch.requireTasksAlive(job);
             return false;
         });
     }
 
     private static void awaitHealthy(RunningJob job, int count) {
         await("healthy allocations", HEALTHY).untilAsserted(() -> {
-            job.requireTasksAlive();
+            StartWatch.requireTasksAlive(job);
             assertThat(job).hasHealthyAllocations(count);
         });
     }

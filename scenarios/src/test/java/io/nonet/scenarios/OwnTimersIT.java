@@ -9,6 +9,7 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.MemberStatus;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.Polling;
@@ -56,7 +57,7 @@ class OwnTimersIT {
 
     @Test
     void aStoppedServerLeavesAndReturnsWithoutRepair(Cluster cluster) {
-        AgentSystem consul = cluster.consulSystem();
+        AgentSystem consul = AgentSystem.consul(cluster);
         NodeSpec stopped = consul.leader();
         try (var stop = Chaos.on(cluster).inject(new ProcessFault(stopped, Service.CONSUL, Action.STOP))) {
             stop.awaitEffect();
@@ -66,24 +67,24 @@ class OwnTimersIT {
             assertThat(consul.timers().raftMultiplier()).isEqualTo(3);
             assertThat(consul.timers().stabilization()).hasSeconds(4);
         }
-        assertThat(cluster.readiness().heal(READY_AGAIN)).isPresent();
+        assertThat(Readiness.of(cluster).heal(READY_AGAIN)).isPresent();
     }
 
     @Test
     void aClientThatHasDrainedItselfNeedsRepair(Cluster cluster) {
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         assertThat(nomad.timers().raftMultiplier()).isEqualTo(2);
         assertThat(nomad.timers().heartbeatGrace()).hasSeconds(45);
         assertThat(nomad.timers().drainDeadline()).contains(Duration.ofSeconds(40));
 
         nomad.restart(nomad.follower().orElseThrow());
 
-        assertThat(cluster.readiness().heal(READY_AGAIN)).isEmpty();
+        assertThat(Readiness.of(cluster).heal(READY_AGAIN)).isEmpty();
     }
 
     @Test
     void aResetKeepsTheUsersScheduler(Cluster cluster) {
-        assertThat(cluster.nomadSystem().removeLeftovers()).isEmpty();
+        assertThat(AgentSystem.nomad(cluster).removeLeftovers()).isEmpty();
         assertThat(cluster.nomad().operator().schedulerConfiguration().memoryOversubscriptionEnabled())
                 .isTrue();
     }

@@ -16,6 +16,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Evidence;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
@@ -158,7 +159,7 @@ class ShapedClusterIT {
                                         .formatted(i, urls.get(i)))
                                 .collect(Collectors.joining(", "))));
 
-        String leader = "\"" + cluster.machine("core-0").address();
+        String leader = "\"" + Machine.of(cluster, "core-0").address();
         assertThat(printed.replace("\n", ""))
                 .isEqualTo((leader + ":8300\"").repeat(3) + (leader + ":4647\"").repeat(4));
     }
@@ -178,7 +179,7 @@ class ShapedClusterIT {
 
     @Test
     void theHostAndOtherNodesGetNoPlainAccess(Cluster cluster) throws Exception {
-        Machine east = cluster.machine("east-0");
+        Machine east = Machine.of(cluster, "east-0");
         String curl = "curl -fs --max-time 2 http://" + east.address() + ":%d/v1/status/leader";
         for (int port : List.of(8500, 4646)) {
             assertThat(shell(cluster, "east-0", curl.formatted(port)).succeeded())
@@ -220,8 +221,8 @@ class ShapedClusterIT {
     @Test
     void withoutARightTokenNothingIsAllowed(Cluster cluster) throws IOException {
         ConsulClient ofAgent = cluster.consul()
-                .withToken(
-                        Files.readString(cluster.directory().token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
+                .withToken(Files.readString(
+                        ClusterDirectory.of(cluster).token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
         cluster.consul().kv().put("shop/level", "info");
 
         assertThat(cluster.consul().withToken("").catalog().services()).isEmpty();
@@ -248,7 +249,7 @@ class ShapedClusterIT {
     @Test
     void noTokenIsInRecordsOrProcessLists(Cluster cluster, RunFolder folder) throws IOException {
         List<String> secrets = new ArrayList<>();
-        for (Path file : files(cluster.directory().token(Agent.NOMAD).getParent())) {
+        for (Path file : files(ClusterDirectory.of(cluster).token(Agent.NOMAD).getParent())) {
             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             secrets.add(Files.readString(file));
         }
@@ -299,6 +300,6 @@ class ShapedClusterIT {
     }
 
     private static ExecResult shell(Cluster cluster, String node, String script) {
-        return cluster.machine(node).exec(LIMIT, List.of("sh", "-c", script));
+        return Machine.of(cluster, node).exec(LIMIT, List.of("sh", "-c", script));
     }
 }

@@ -8,6 +8,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ProvisionedCluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.Polling;
@@ -174,7 +175,7 @@ class SharedClusterIT {
 
             cluster.shell(cluster.leaders().consul()).run("consul operator raft remove-peer -id=" + follower.id());
 
-            assertThat(cluster.readiness().problems()).isNotEmpty();
+            assertThat(Readiness.of(cluster).problems()).isNotEmpty();
         }
     }
 

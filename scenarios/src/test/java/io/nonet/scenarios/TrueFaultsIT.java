@@ -14,6 +14,7 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
 import io.nonet.operator.Operator;
@@ -118,7 +119,7 @@ class TrueFaultsIT {
     @Test
     void aGroupThatIsIsolatedLosesItsCallersAndKeepsItsOwnCalls(Cluster cluster) {
         RunningJob web = RunningJob.deploy(cluster, WEB);
-        String peer = cluster.machine("nomad-client-1").address();
+        String peer = Machine.of(cluster, "nomad-client-1").address();
 
         try (ServiceTraffic traffic = web.traffic("/");
                 Injections cut = Operator.on(cluster).isolate("nomad-client")) {
@@ -155,7 +156,7 @@ class TrueFaultsIT {
                         "$s = IO::Socket::INET->new(Listen => 1, LocalPort => 7000); $c = $s->accept; sleep"));
         cluster.shell(peer)
                 .run(inBackground("1 until $c = IO::Socket::INET->new(\"%s:7000\"); <$c>"
-                        .formatted(cluster.machine(agent.node()).address())));
+                        .formatted(Machine.of(cluster, agent.node()).address())));
         Supplier<String> peers = () -> cluster.shell(peer).run("ss -Htn state established dport = :7000");
         await("a connection between two nodes", SOON).until(() -> !peers.get().isBlank());
 
@@ -295,7 +296,8 @@ class TrueFaultsIT {
             socket.getOutputStream().write(query);
             DataInputStream input = new DataInputStream(socket.getInputStream());
             assertThat(input.readNBytes(input.readUnsignedShort()))
-                    .endsWith(InetAddress.getByName(cluster.machine("consul-0").address())
+                    .endsWith(InetAddress.getByName(
+                                    Machine.of(cluster, "consul-0").address())
                             .getAddress());
         }
     }

@@ -11,7 +11,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.RunningJob;
@@ -162,7 +164,7 @@ class TrueWaitsIT {
             second = await("another leader", LIMIT).until(() -> leaderByApi(cluster), found -> !found.equals(first));
         }
         await("three voters", LIMIT)
-                .until(() -> cluster.nomadSystem().configuration(second).servers().stream()
+                .until(() -> AgentSystem.nomad(cluster).configuration(second).servers().stream()
                                 .filter(server -> server.voter())
                                 .count()
                         == 3);
@@ -175,8 +177,8 @@ class TrueWaitsIT {
     private static NodeSpec leaderByApi(Cluster cluster) {
         String address =
                 cluster.nomad().api().get("/v1/status/leader").send().json().asText();
-        return cluster.nomadSystem().servers().stream()
-                .filter(server -> address.startsWith(cluster.machine(server).address() + ":"))
+        return AgentSystem.nomad(cluster).servers().stream()
+                .filter(server -> address.startsWith(Machine.of(cluster, server).address() + ":"))
                 .findFirst()
                 .orElseGet(() -> leaderByApi(cluster));
     }

@@ -100,7 +100,7 @@ public final class LinkControl {
         if (hasNetem) {
             return Optional.empty();
         }
-        Optional<String> missing = cluster.machines().stream()
+        Optional<String> missing = Machine.all(cluster).stream()
                 .filter(Machine::isUp)
                 .findFirst()
                 .map(LinkControl::whyNoNetem)
@@ -151,7 +151,7 @@ public final class LinkControl {
         NodeState state = requireNonNull(desired(faults).get(node));
         // A command first: its duration shows the machine's speed, which sets the time limit for its Toxiproxy.
         save(node, state).run();
-        awaitToxiproxy(cluster.machine(node), "after the start of its machine");
+        awaitToxiproxy(Machine.of(cluster, node), "after the start of its machine");
         apply(node, Optional.empty(), state).run();
     }
 
@@ -173,7 +173,7 @@ public final class LinkControl {
     public List<String> adrift(Map<String, LinkFault> faults) {
         return Parallel.map(
                         List.copyOf(desired(faults).entrySet()),
-                        node -> hasState(cluster.machine(node.getKey()), node.getValue())
+                        node -> hasState(Machine.of(cluster, node.getKey()), node.getValue())
                                 ? Optional.<String>empty()
                                 : Optional.of(node.getKey().name()))
                 .stream()
@@ -194,7 +194,7 @@ public final class LinkControl {
                 .filter(node -> !node.getValue().equals(others.get(node.getKey())))
                 .toList();
         return Parallel.map(enforcing, node -> {
-                    Machine machine = cluster.machine(node.getKey());
+                    Machine machine = Machine.of(cluster, node.getKey());
                     List<Proxy> proxies = node.getValue().proxies();
                     try {
                         return proxies.equals(requireNonNull(others.get(node.getKey()))
@@ -331,7 +331,7 @@ public final class LinkControl {
     /** A change that does nothing if the machine is down. Checks this only after a failure, because the check takes as long as a change. */
     private Runnable ifUp(NodeSpec node, Consumer<Machine> change) {
         return () -> {
-            Machine machine = cluster.machine(node);
+            Machine machine = Machine.of(cluster, node);
             try {
                 change.accept(machine);
             } catch (LinkException | MachineException e) {
@@ -359,7 +359,7 @@ public final class LinkControl {
     }
 
     private String address(NodeSpec node) {
-        return cluster.machine(node).address();
+        return Machine.of(cluster, node).address();
     }
 
     /**

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.chaos.link.Probe.Result;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -207,7 +208,7 @@ public final class LinkProof {
      * @throws LinkException if a probe still fails at the end of the time limit; the message names it
      */
     public String awaitHeal() {
-        List<String> off = cluster.machinesOff().stream()
+        List<String> off = Machine.allOff(cluster).stream()
                 .map(machine -> machine.node().name())
                 .toList();
         List<Probe> possible = undisturbed.stream()
@@ -243,7 +244,7 @@ public final class LinkProof {
 
     /** The speed of the first machine, which stands for all: the machines of a cluster are of one kind. */
     private HostSpeed hostSpeed() {
-        return cluster.machines().get(0).hostSpeed();
+        return Machine.all(cluster).get(0).hostSpeed();
     }
 
     /**

@@ -78,7 +78,7 @@ record Probe(Link link, Method method, int size) {
             if (origin.getKey().equals(Link.HOST)) {
                 Parallel.forEach(origin.getValue(), probe -> results.put(probe, probe.fromHost(cluster, answerLimit)));
             } else {
-                Machine machine = cluster.machine(origin.getKey());
+                Machine machine = Machine.of(cluster, origin.getKey());
                 results.putAll(fromNode(cluster, machine, origin.getValue(), answerLimit, hostSpeed.stretch(LOST)));
             }
         });
@@ -90,7 +90,7 @@ record Probe(Link link, Method method, int size) {
         List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/probe", Long.toString(limit.toMillis())));
         Map<String, Probe> byArgument = new HashMap<>();
         for (Probe probe : probes) {
-            byArgument.put(probe.argument(cluster.machine(probe.link().to()).address(), lost), probe);
+            byArgument.put(probe.argument(Machine.of(cluster, probe.link().to()).address(), lost), probe);
         }
         command.addAll(byArgument.keySet());
         ExecResult ran = machine.exec(limit.plus(START), command);
@@ -126,7 +126,7 @@ record Probe(Link link, Method method, int size) {
     }
 
     private Result fromHost(Cluster cluster, Duration limit) {
-        Machine machine = cluster.machine(link.to());
+        Machine machine = Machine.of(cluster, link.to());
         // Also updates its published ports, which change if another process restarts the machine.
         machine.isUp();
         // The way to a distant machine is no part of the link.

@@ -7,6 +7,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.NodeSpec;
@@ -110,20 +111,20 @@ public record ServiceCatalog(Cluster cluster) {
 
     private <T> T consul(Function<ConsulClient, T> call) {
         return first(
-                cluster.consulSystem(),
+                AgentSystem.consul(cluster),
                 (server, limit) ->
                         call.apply(cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
     }
 
     private <T> T nomad(Function<NomadClient, T> call) {
         return first(
-                cluster.nomadSystem(),
+                AgentSystem.nomad(cluster),
                 (server, limit) ->
                         call.apply(cluster.nomad(server).withCallTimeout(limit).stale()));
     }
 
     private <T> T first(AgentSystem system, BiFunction<NodeSpec, Duration, T> call) {
-        Duration limit = cluster.machines().get(0).hostSpeed().stretch(TO_ANSWER);
+        Duration limit = Machine.all(cluster).get(0).hostSpeed().stretch(TO_ANSWER);
         return TimeoutRetry.firstOf(system.servers(), limit, call, server -> !system.answers(server));
     }
 }

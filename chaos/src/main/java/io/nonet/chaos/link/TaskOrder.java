@@ -89,7 +89,7 @@ public final class TaskOrder {
         TaskTraffic traffic = new TaskTraffic(cluster);
         Map<String, ObjectNode> sides = new HashMap<>();
         ArrayNode calls = Json.object().arrayNode();
-        List<Outsider> outsiders = cluster.machines().stream()
+        List<Outsider> outsiders = Machine.all(cluster).stream()
                 .filter(machine -> !machine.node().is(Role.NOMAD_CLIENT))
                 .map(Outsider::new)
                 .toList();
@@ -148,7 +148,7 @@ public final class TaskOrder {
             side.putArray("urls")
                     .add(ServiceCatalog.urlOfGroup(name.substring(GROUP.length(), slash), name.substring(slash + 1)));
         } else if (!name.equals(ANYONE)) {
-            side.put("address", cluster.machine(name).address());
+            side.put("address", Machine.of(cluster, name).address());
         }
         return side;
     }
@@ -164,7 +164,7 @@ public final class TaskOrder {
                         .flatMap(way -> Stream.of(way.from(), way.to()))
                         .distinct()
                         .count()
-                == cluster.machines().size();
+                == Machine.all(cluster).size();
         // Each way needs a call from only one of its ends. An isolated client makes them all.
         Map<Way, String> probers = LinkControl.droppingNodes(partition.waysBetweenNodes());
         probers.replaceAll((way, node) -> cluster.topology().node(node).is(Role.NOMAD_CLIENT)
@@ -175,7 +175,8 @@ public final class TaskOrder {
             for (Way way : partition.waysBetweenNodes()) {
                 boolean sends = way.from().equals(machine.node().name());
                 if (sends || way.to().equals(machine.node().name())) {
-                    String peer = cluster.machine(sends ? way.to() : way.from()).address();
+                    String peer =
+                            Machine.of(cluster, sends ? way.to() : way.from()).address();
                     order.withArray(sends ? "mute" : "deaf").add(peer);
                     if (machine.node().name().equals(probers.get(way))
                             && !unprobed.contains(way)
@@ -186,7 +187,7 @@ public final class TaskOrder {
             }
             for (String list : List.of("mute", "deaf")) {
                 List<String> spared = new ArrayList<>(
-                        cluster.machines().stream().map(Machine::address).toList());
+                        Machine.all(cluster).stream().map(Machine::address).toList());
                 order.path(list).forEach(peer -> spared.remove(peer.asText()));
                 if (spared.size() == 1
                         || (partsAll && spared.size() <= order.path(list).size())) {

@@ -58,7 +58,7 @@ public record TaskTraffic(Cluster cluster) {
 
     /** The clients whose machines are up. */
     public List<Machine> clients() {
-        return thoseUp(cluster.machines().stream()
+        return thoseUp(Machine.all(cluster).stream()
                 .filter(machine -> machine.node().is(Role.NOMAD_CLIENT))
                 .toList());
     }
@@ -100,8 +100,8 @@ public record TaskTraffic(Cluster cluster) {
                 .put("subnet", subnet())
                 .put("patience", machine.hostSpeed().stretch(ORDER_TIMEOUT).toSeconds());
         order.putArray("calls");
-        cluster.machines().stream().map(Machine::address).forEach(order.putArray("nodes")::add);
-        cluster.machines().stream()
+        Machine.all(cluster).stream().map(Machine::address).forEach(order.putArray("nodes")::add);
+        Machine.all(cluster).stream()
                 .filter(other -> other.node().is(Role.NOMAD_CLIENT))
                 .map(Machine::address)
                 .forEach(order.putArray("clients")::add);
@@ -112,7 +112,7 @@ public record TaskTraffic(Cluster cluster) {
         return cluster.topology()
                 .subnet()
                 .map(Subnet::toString)
-                .orElseGet(() -> cluster.machines().get(0).address().replaceFirst("\\d+$", "0/24"));
+                .orElseGet(() -> Machine.all(cluster).get(0).address().replaceFirst("\\d+$", "0/24"));
     }
 
     /** The lines that the scripts print; none if the machine never got them. */
@@ -127,7 +127,7 @@ public record TaskTraffic(Cluster cluster) {
 
     /** Ends an order. Returns the number of packets of callers that it has met. */
     public long remove(String id) {
-        return remove(id, thoseUp(cluster.machines()));
+        return remove(id, thoseUp(Machine.all(cluster)));
     }
 
     private static long remove(String id, List<Machine> machines) {
@@ -150,7 +150,7 @@ public record TaskTraffic(Cluster cluster) {
     public Map<String, String> losses(String id) {
         Map<String, String> losses = new LinkedHashMap<>();
         Parallel.byItem(
-                        thoseUp(cluster.machines()),
+                        thoseUp(Machine.all(cluster)),
                         machine -> machine.run(
                                 LIMIT,
                                 "cannot check the rules for its tasks",

@@ -1,7 +1,7 @@
 package io.nonet.chaos.schedule;
 
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.FaultException;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.VacuousFaultException;
@@ -12,6 +12,7 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Readiness;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,24 +40,24 @@ import org.awaitility.core.TerminalFailureException;
  */
 public final class Nemesis {
     private final Cluster cluster;
-    private final Chaos chaos;
+    private final FaultInjector injector;
     private final Function<Duration, List<String>> awaitReady;
     private final CountDownLatch stopped = new CountDownLatch(1);
     /** The last injected fault is first. */
     private final Deque<Injection> active = new ArrayDeque<>();
 
     /** @param awaitReady waits up to this long until the cluster is ready; returns why it is not */
-    Nemesis(Cluster cluster, Chaos chaos, Function<Duration, List<String>> awaitReady) {
+    Nemesis(Cluster cluster, FaultInjector injector, Function<Duration, List<String>> awaitReady) {
         this.cluster = cluster;
-        this.chaos = chaos;
+        this.injector = injector;
         this.awaitReady = awaitReady;
     }
 
     /** A nemesis for this cluster, which may have been launched by another process. */
     public static Nemesis on(Cluster cluster) {
-        return new Nemesis(cluster, Chaos.on(cluster), limit -> {
+        return new Nemesis(cluster, FaultInjector.on(cluster), limit -> {
             try {
-                cluster.readiness().heal(limit);
+                Readiness.of(cluster).heal(limit);
                 return List.of();
             } catch (NotReadyException e) {
                 return e.problems();
@@ -99,7 +100,7 @@ public final class Nemesis {
                 });
             }
             active.clear();
-            attempt("all faults", problems, chaos::healAll);
+            attempt("all faults", problems, injector::healAll);
         }
         return problems;
     }
@@ -184,7 +185,7 @@ public final class Nemesis {
                     if (isStopped()) {
                         return;
                     }
-                    fault = chaos.inject(entry.fault());
+                    fault = injector.inject(entry.fault());
                     active.push(fault);
                 }
                 injected.put(entry, fault);

@@ -31,14 +31,14 @@ record WorkloadContext(Cluster cluster, String prefix, Random random) {
 
     /** All Consul servers, because any of them may be cut off, and some agents in client mode. */
     List<NodeSpec> consulAgents() {
-        return Stream.concat(cluster.consulSystem().servers().stream(), agentsInClientMode().stream())
+        return Stream.concat(AgentSystem.consul(cluster).servers().stream(), agentsInClientMode().stream())
                 .distinct()
                 .toList();
     }
 
     /** Some of Consul's agents in client mode; its servers if it has no others. */
     List<NodeSpec> agentsInClientMode() {
-        AgentSystem consul = cluster.consulSystem();
+        AgentSystem consul = AgentSystem.consul(cluster);
         List<NodeSpec> others = consul.agents().stream()
                 .filter(node -> !node.is(Role.CONSUL_SERVER))
                 .limit(CLIENTS_IN_CLIENT_MODE)

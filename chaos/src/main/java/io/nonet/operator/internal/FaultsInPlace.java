@@ -1,9 +1,9 @@
 package io.nonet.operator.internal;
 
 import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Drift;
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Scope;
@@ -34,15 +34,15 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
 
     /** Asks the machines, and none of their agents. Asks nothing if no fault is active. */
     static FaultsInPlace of(Cluster cluster) {
-        Chaos chaos = Chaos.on(cluster);
-        List<ActiveFault> active = chaos.active();
+        FaultInjector injector = FaultInjector.on(cluster);
+        List<ActiveFault> active = injector.active();
         if (active.isEmpty()) {
             return NONE;
         }
         List<String> adrift = new ArrayList<>();
         List<Drift> drifts = new ArrayList<>();
         try {
-            Parallel.run(List.of(() -> adrift.addAll(chaos.adrift()), () -> drifts.addAll(chaos.drifts(active))));
+            Parallel.run(List.of(() -> adrift.addAll(injector.adrift()), () -> drifts.addAll(injector.drifts(active))));
         } catch (MachineException | TopologyException | EnvironmentUnusableException e) {
             return new FaultsInPlace(
                     List.of(), List.of("Cannot check whether the faults are still in place: " + e.getMessage()));
@@ -104,7 +104,7 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
 
     /** Those that block the connections of a caller to a service. A connection needs both directions. */
     List<ActiveFault> cutting(String caller, NodeSpec node, Service service) {
-        return matching(fault -> Chaos.linksOf(fault)
+        return matching(fault -> FaultInjector.linksOf(fault)
                         .filter(links -> links.effect().cuts() && links.scope().protocols() != Scope.Protocols.UDP)
                         .isPresent()
                 && covers(fault, service)
@@ -142,7 +142,7 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
     }
 
     private static boolean covers(Fault fault, Service service) {
-        return Chaos.linksOf(fault)
+        return FaultInjector.linksOf(fault)
                 .map(links -> links.scope().services())
                 .filter(services ->
                         services == Scope.Services.ALL || services.name().equals(service.name()))
@@ -160,6 +160,8 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
     }
 
     private static Set<Way> ways(Fault fault) {
-        return Chaos.linksOf(fault).map(links -> links.partition().ways()).orElse(Set.of());
+        return FaultInjector.linksOf(fault)
+                .map(links -> links.partition().ways())
+                .orElse(Set.of());
     }
 }

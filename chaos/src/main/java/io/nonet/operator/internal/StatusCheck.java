@@ -5,14 +5,17 @@ import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.Chaos;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.Operations;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.cluster.Votes;
@@ -84,11 +87,12 @@ public final class StatusCheck {
                 () -> nodes.addAll(nodes(up, hasCertificate)),
                 () -> votes.putAll(asksAgents ? votes() : Map.of()),
                 () -> refused.set(RefusedCalls.read(
-                        cluster.topology(), up.stream().map(cluster::machine).toList())),
+                        cluster.topology(),
+                        up.stream().map(node -> Machine.of(cluster, node)).toList())),
                 () -> vault(up, hasCertificate).ifPresent(vault::add)));
 
         if (up.isEmpty()
-                && cluster.machines().size() == nodes.size()
+                && Machine.all(cluster).size() == nodes.size()
                 && nodes.stream().allMatch(node -> node.silence().isEmpty())) {
             problems.add("All its machines are down. Start them with ./nonet start" + nameOption + ".");
         } else {
@@ -99,7 +103,7 @@ public final class StatusCheck {
         if (asksAgents) {
             problems.addAll(agentProblems(nodes, votes, allAnswer));
         }
-        cluster.operations().unfinished().forEach(operation -> problems.add(problem(operation)));
+        Operations.of(cluster).unfinished().forEach(operation -> problems.add(problem(operation)));
         if (!problems.isEmpty() && hasCertificate) {
             advice(allAnswer).ifPresent(problems::add);
         }
@@ -120,7 +124,7 @@ public final class StatusCheck {
     public CheckedStatus ofReady(Instant expires) {
         List<NodeSpec> all = cluster.topology().nodes();
         Map<Agent, List<String>> voters = new EnumMap<>(Agent.class);
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             voters.put(
                     system.agent(),
                     system.servers().stream().map(NodeSpec::name).toList());
@@ -142,7 +146,7 @@ public final class StatusCheck {
             return Optional.of("Its certificates have expired. Renew them with ./nonet start" + nameOption + ".");
         }
         try {
-            cluster.directory().read();
+            ClusterDirectory.of(cluster).read();
             return Optional.empty();
         } catch (EnvironmentUnusableException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -161,7 +165,7 @@ public final class StatusCheck {
                 && lostQuorums.isEmpty()
                 && silentVault.isEmpty()
                 && systems.stream().noneMatch(system -> system.hasCutOffAgent(nodes))) {
-            List<String> unready = cluster.readiness().problems();
+            List<String> unready = Readiness.of(cluster).problems();
             return unready.isEmpty()
                     ? problems
                     : unready.stream().map(this::withCause).toList();
@@ -219,12 +223,12 @@ public final class StatusCheck {
     }
 
     private Optional<String> advice(boolean allAnswer) {
-        int active = Chaos.on(cluster).active().size();
+        int active = FaultInjector.on(cluster).active().size();
         if (active > 0) {
             return Optional.of(active + (active == 1 ? " active fault" : " active faults") + "; see ./nonet faults"
                     + nameOption + ".");
         }
-        return allAnswer && cluster.readiness().needsJoin()
+        return allAnswer && Readiness.of(cluster).needsJoin()
                 ? Optional.of("Gossip may not mend this by itself. ./nonet heal --wait" + nameOption
                         + " makes the agents join again.")
                 : Optional.empty();
@@ -278,20 +282,20 @@ public final class StatusCheck {
         return cluster.topology().nodes().stream()
                 .map(node -> new NodeStatus(
                         node,
-                        cluster.findMachine(node).map(Machine::address).orElse("-"),
+                        Machine.find(cluster, node).map(Machine::address).orElse("-"),
                         up.contains(node),
                         Optional.ofNullable(
                                 agents.getOrDefault(Agent.CONSUL, Map.of()).get(node)),
                         Optional.ofNullable(
                                 agents.getOrDefault(Agent.NOMAD, Map.of()).get(node)),
-                        cluster.findMachine(node).flatMap(Machine::silence)))
+                        Machine.find(cluster, node).flatMap(Machine::silence)))
                 .toList();
     }
 
     /** The nodes whose machines exist and are up. */
     private List<NodeSpec> nodesUp() {
-        List<Machine> off = cluster.machinesOff();
-        return cluster.machines().stream()
+        List<Machine> off = Machine.allOff(cluster);
+        return Machine.all(cluster).stream()
                 .filter(machine -> !off.contains(machine))
                 .map(Machine::node)
                 .toList();
@@ -302,7 +306,7 @@ public final class StatusCheck {
             String status = !hasCertificate
                     ? UNKNOWN
                     : isVaultSilenced(node) ? SILENT : cluster.vault().status();
-            return new AgentStatus(cluster.machine(node).vault(), false, status);
+            return new AgentStatus(Machine.of(cluster, node).vault(), false, status);
         });
     }
 

@@ -9,6 +9,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Parallel;
@@ -51,7 +52,7 @@ public final class SystemCheck {
     }
 
     static List<SystemCheck> of(Cluster cluster, FaultsInPlace faults) {
-        return cluster.systems().stream()
+        return AgentSystem.all(cluster).stream()
                 .map(system -> new SystemCheck(cluster, faults, system))
                 .toList();
     }
@@ -185,7 +186,7 @@ public final class SystemCheck {
         }
         if (status.startsWith("ready, ")) {
             return Optional.of("the client is " + status
-                    + (cluster.directory().readDrained().contains(node.name())
+                    + (ClusterDirectory.of(cluster).readDrained().contains(node.name())
                             ? "; nonet heal --name " + cluster.name() + " ends the drain"
                             : ""));
         }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.TestingMachine;
 import io.nonet.client.Json;
+import io.nonet.cluster.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -141,8 +142,8 @@ class TaskRulesTest {
 
     @Test
     void aPartitionDropsOnlyItsDirectionAndLeavesTheAgentsToTheirLinks() throws Exception {
-        TestingMachine machine = (TestingMachine) client.cluster.machines().get(6);
-        String peer = client.cluster.machines().get(7).node().name();
+        TestingMachine machine = (TestingMachine) Machine.all(client.cluster).get(6);
+        String peer = Machine.all(client.cluster).get(7).node().name();
         TaskOrder.ofNodes(
                         client.cluster, Partition.oneWay(List.of(machine.node().name()), List.of(peer)), Set.of())
                 .apply("f1");

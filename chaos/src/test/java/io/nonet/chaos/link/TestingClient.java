@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.TestingCluster;
 import io.nonet.client.Json;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -100,7 +101,7 @@ final class TestingClient {
     /** An order for the calls to {@code db}, from {@code web}, an address, or {@code *}. */
     ObjectNode order(String action, String callers) {
         ObjectNode order = new TaskTraffic(cluster)
-                .order(cluster.machines().get(6), action)
+                .order(Machine.all(cluster).get(6), action)
                 .put("percent", 100);
         ObjectNode call = order.withArray("calls").addObject().put("name", TaskTraffic.PROXIES + "callers");
         call.putObject("to").putArray("urls").add("https://agent.invalid/db");

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.ServiceCatalog;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
@@ -17,6 +18,7 @@ import io.nonet.cli.use.ClusterStatus;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.operator.internal.StatusCheck;
@@ -132,13 +134,13 @@ final class DashboardCluster {
         if (fault instanceof ServiceFault calls) {
             return List.of(calls.to());
         }
-        if (Chaos.linksOf(fault).isEmpty()) {
+        if (FaultInjector.linksOf(fault).isEmpty()) {
             // A node, or such as consul-0/consul.
             return fault.targets().stream()
                     .map(target -> target.replaceFirst("/.*", ""))
                     .toList();
         }
-        Map<String, Long> links = Chaos.linksOf(fault).stream()
+        Map<String, Long> links = FaultInjector.linksOf(fault).stream()
                 .flatMap(own -> own.partition().ways().stream())
                 .flatMap(way -> Stream.of(way.from(), way.to()))
                 .collect(groupingBy(node -> node, counting()));
@@ -194,7 +196,7 @@ final class DashboardCluster {
         for (NodeSpec server : servers) {
             try {
                 List<Allocation> all = cluster.nomad(server)
-                        .withCallTimeout(cluster.machine(server).hostSpeed().stretch(CALL_TIMEOUT))
+                        .withCallTimeout(Machine.of(cluster, server).hostSpeed().stretch(CALL_TIMEOUT))
                         .inNamespace("*")
                         .allocations()
                         .list();

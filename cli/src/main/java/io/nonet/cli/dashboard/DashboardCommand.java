@@ -9,6 +9,7 @@ import io.nonet.cli.command.Terminal;
 import io.nonet.cli.dashboard.DashboardPoller.DashboardState;
 import io.nonet.cli.fault.NoRepair;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.reports.html.Page;
@@ -78,7 +79,9 @@ public final class DashboardCommand extends ClusterCommand {
                 InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, followed))) {
             printAddress.accept(server.address());
             terminal.say("Press Ctrl-C to close the dashboard; the cluster keeps running.");
-            if (open && !Terminal.browse(server.entrance(shown.directory()).toString())) {
+            if (open
+                    && !Terminal.browse(
+                            server.entrance(ClusterDirectory.of(shown)).toString())) {
                 terminal.say("Cannot start a browser here. Open the address yourself.");
             }
             // The poller never stops by itself, so this waits until the process ends.

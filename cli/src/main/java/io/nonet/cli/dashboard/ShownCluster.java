@@ -57,9 +57,9 @@ final class ShownCluster {
     /** Notices whether the cluster is gone, and connects again if it has other machines. */
     void refresh() {
         List<NodeSpec> wasOff = off;
-        off = cluster.machinesOff().stream().map(Machine::node).toList();
+        off = Machine.allOff(cluster).stream().map(Machine::node).toList();
         Instant now = context.clock().instant();
-        if (off.equals(wasOff) && off.size() < cluster.machines().size() && now.isBefore(askedAt.plus(INTERVAL))) {
+        if (off.equals(wasOff) && off.size() < Machine.all(cluster).size() && now.isBefore(askedAt.plus(INTERVAL))) {
             return;
         }
         askedAt = now;
@@ -80,7 +80,7 @@ final class ShownCluster {
         return !current.current()
                         .map(Topology::nodes)
                         .equals(Optional.of(cluster.topology().nodes()))
-                || current.machines().size() != cluster.machines().size()
+                || current.machines().size() != Machine.all(cluster).size()
                 || current.machines().stream().anyMatch(machine -> off.contains(machine.node()) && machine.isUp());
     }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Drift;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
@@ -43,13 +43,13 @@ public final class FaultsCommand extends ClusterCommand {
     @Override
     public Integer call() {
         Cluster cluster = context.attach(name());
-        Chaos chaos = Chaos.on(cluster);
+        FaultInjector injector = FaultInjector.on(cluster);
         if (reapply) {
             Operator.on(cluster).reapplyFaults();
         }
-        List<ActiveFault> faults = chaos.active();
-        List<String> adrift = chaos.adrift();
-        List<Drift> drifts = chaos.drifts(faults);
+        List<ActiveFault> faults = injector.active();
+        List<String> adrift = injector.adrift();
+        List<Drift> drifts = injector.drifts(faults);
         if (json) {
             terminal.print(json(faults, adrift, drifts).toPrettyString());
         } else if (faults.isEmpty()) {
@@ -92,7 +92,7 @@ public final class FaultsCommand extends ClusterCommand {
         for (ActiveFault fault : faults) {
             ObjectNode object = json(fault);
             array.add(object);
-            if (Chaos.linksOf(fault.fault()).isPresent()) {
+            if (FaultInjector.linksOf(fault.fault()).isPresent()) {
                 adrift.forEach(object.putArray("adrift")::add);
             }
             drifts.stream().filter(drift -> drift.fault().equals(fault)).forEach(drift -> put(object, drift));

@@ -2,6 +2,7 @@ package io.nonet.cli.fault;
 
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Operations;
 import io.nonet.operator.Operator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -55,7 +56,7 @@ public final class HealCommand extends OperatorCommand {
     @Override
     protected int finished(Cluster cluster) {
         boolean isLeft =
-                ids.isEmpty() && cluster.operations().unfinished().stream().anyMatch(one -> !one.isRunning());
+                ids.isEmpty() && Operations.of(cluster).unfinished().stream().anyMatch(one -> !one.isRunning());
         return isLeft ? ExitCode.FAILED : ExitCode.OK;
     }
 }

@@ -5,6 +5,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.OperatorCall;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.Caller;
 import io.nonet.pipeline.internal.host.InterruptHandler;
@@ -98,7 +99,7 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
     private Map<String, URI> addresses(Cluster cluster) {
         Map<String, URI> addresses = new LinkedHashMap<>();
         if (tellsNewPorts() && !context.isOnDigitalOcean(cluster.name())) {
-            cluster.machines()
+            Machine.all(cluster)
                     .forEach(machine ->
                             addresses.put(machine.node().name(), machine.nomad().orElseGet(machine::consul)));
         }

@@ -3,7 +3,9 @@ package io.nonet.cli.operate;
 import io.nonet.cli.fault.NoRepair;
 import io.nonet.cli.fault.OperatorCommand;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Operations;
 import io.nonet.cluster.SoleUse;
 import io.nonet.operator.Operator;
 import io.nonet.pipeline.internal.host.InterruptHandler;
@@ -26,7 +28,7 @@ abstract class SoleCommand extends OperatorCommand {
 
     @Override
     protected final void run(Cluster cluster, Operator operator) {
-        SoleUse use = SoleUse.begin(cluster.directory());
+        SoleUse use = SoleUse.begin(ClusterDirectory.of(cluster));
         try (use) {
             call(operator);
         } catch (NotReadyException e) {
@@ -48,7 +50,7 @@ abstract class SoleCommand extends OperatorCommand {
     protected void interrupted(InterruptHandler handler, Cluster cluster) {
         terminal.say("nonet: interrupted; if a machine is being changed, that is finished first");
         handler.awaitStep();
-        cluster.operations()
+        Operations.of(cluster)
                 .unfinished()
                 .forEach(operation -> terminal.say("  To do the rest: ./" + operation.commandLine(name())));
     }

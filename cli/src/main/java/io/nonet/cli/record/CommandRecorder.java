@@ -5,6 +5,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.SecretMask;
 import io.nonet.cli.export.Calls;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.Observation;
@@ -115,7 +116,7 @@ public final class CommandRecorder {
         KeptRun kept = output.run();
         String stem = output.path().toString().replaceFirst("\\.json$", "-");
         try {
-            StoredValues.lend(cluster.directory(), stored -> {
+            StoredValues.lend(ClusterDirectory.of(cluster), stored -> {
                 RecordedJobs jobs = new RecordedJobs(cluster, files, outcomes, allowsPrivileged, stored);
                 int number = 0;
                 for (Map.Entry<String, String> text : jobs.texts.entrySet()) {
@@ -174,11 +175,11 @@ public final class CommandRecorder {
             Path path = run.commandsFolder().resolve(id + ".json");
             RunFile file = RunFile.create(path);
             output = new Output(run, path, file, room);
-            timeline.keepSecret(cluster.directory().secrets());
+            timeline.keepSecret(ClusterDirectory.of(cluster).secrets());
             timeline.addListener(file);
             timeline.record(RunFileReader.read(run.runFile()).started());
             TypedIds ids = TypedIds.in(words, cluster);
-            StoredValues.lend(cluster.directory(), stored -> {
+            StoredValues.lend(ClusterDirectory.of(cluster), stored -> {
                 List<String> masked = SecretMask.words(ids.words(), stored);
                 timeline.record(new CommandStarted(masked));
                 if (!TRACED.contains(words.get(0))) {

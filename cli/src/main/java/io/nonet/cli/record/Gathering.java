@@ -1,6 +1,8 @@
 package io.nonet.cli.record;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -37,12 +39,12 @@ record Gathering(KeptRun run, Cluster cluster) {
 
     void save() throws IOException {
         long start = cluster.timeline().nanos();
-        Redaction redaction = Redaction.of(cluster.directory().secrets());
+        Redaction redaction = Redaction.of(ClusterDirectory.of(cluster).secrets());
         Set<String> unread = new ConcurrentSkipListSet<>();
         Set<String> shortened = new ConcurrentSkipListSet<>();
         NomadPast nomad = new NomadPast(cluster);
         List<Runnable> tasks = new ArrayList<>(List.of(nomad::read));
-        for (Machine machine : cluster.machines()) {
+        for (Machine machine : Machine.all(cluster)) {
             for (Service service : Service.of(cluster.topology(), machine.node())) {
                 // Toxiproxy logs each connection.
                 if (service != Service.LINK) {
@@ -94,7 +96,7 @@ record Gathering(KeptRun run, Cluster cluster) {
         if (machine.isUp()) {
             return machine.run(LIMIT, "cannot read its log", List.of("sh", "-c", script));
         }
-        if (!cluster.place().name().equals("docker")) {
+        if (!ClusterParts.of(cluster).provisioner().place().name().equals("docker")) {
             throw new MachineException(machine.node().name(), "only a container's logs can be read while it is off");
         }
         return machine.log(service, Integer.MAX_VALUE);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.SecretMask;
 import io.nonet.cli.export.JobSteps;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.observe.Observation.CommandCalled;
@@ -14,6 +15,7 @@ import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.LastingStart.State;
 import java.util.ArrayList;
@@ -64,7 +66,7 @@ final class RecordedJobs {
         if (allowsPrivileged) {
             options.add("--allow-privileged");
         }
-        KeptData memory = KeptData.of(cluster.directory());
+        KeptData memory = KeptData.of(ClusterDirectory.of(cluster));
         List<Object> needs = List.of(options, texts);
         boolean areAsBefore = memory.wasGiven(NEEDS, needs);
         memory.remember(NEEDS, needs);
@@ -75,7 +77,7 @@ final class RecordedJobs {
                 files.stream().map(file -> file.needs().standIns()).distinct().count() == 1
                         && files.stream()
                                 .allMatch(file -> file.needs().dispatch().equals(JobNeeds.NONE.dispatch())
-                                        && file.reading().builds().equals(OwnBuilds.NONE));
+                                        && JobSource.reading(file).builds().equals(OwnBuilds.NONE));
     }
 
     /** Empty if one command cannot start the jobs from the record. */

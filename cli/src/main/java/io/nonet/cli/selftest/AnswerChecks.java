@@ -43,7 +43,7 @@ final class AnswerChecks {
 
     static String consul(Cluster cluster) {
         AnswerChecks answers = new AnswerChecks(cluster);
-        answers.servers(cluster.consulSystem());
+        answers.servers(AgentSystem.consul(cluster));
         answers.catalog(cluster.consul());
         answers.keysAndSessions(cluster.consul());
         return answers.summary();
@@ -51,7 +51,7 @@ final class AnswerChecks {
 
     static String nomad(Cluster cluster) {
         AnswerChecks answers = new AnswerChecks(cluster);
-        answers.servers(cluster.nomadSystem());
+        answers.servers(AgentSystem.nomad(cluster));
         answers.nodesAndVariables(cluster.nomad());
         answers.jobs(cluster.nomad());
         return answers.summary();

@@ -70,7 +70,7 @@ record FaultChecks(Checks checks, Cluster cluster) {
     }
 
     void elections() {
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             Agent agent = system.agent();
             checks.attempt("election/" + agent.label(), () -> election(system));
             // The newest: in an upgrade the others may not have it yet.

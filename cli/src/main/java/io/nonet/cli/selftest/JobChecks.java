@@ -4,6 +4,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
@@ -15,6 +16,7 @@ import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
@@ -95,7 +97,7 @@ record JobChecks(Checks checks, Cluster cluster) {
                 "job " + job.id() + " is healthy",
                 TO_START,
                 () -> {
-                    job.requireTasksAlive();
+                    StartWatch.requireTasksAlive(job);
                     return job.health();
                 },
                 all -> all.stream().anyMatch(AllocationHealth::isHealthy));
@@ -165,7 +167,8 @@ record JobChecks(Checks checks, Cluster cluster) {
                     "no task's process is left",
                     Polling.SOON,
                     () -> cluster.topology().nomadClients().stream()
-                            .flatMap(client -> MachineProcess.matching(cluster.machine(client), "^sleep 3600").stream())
+                            .flatMap(client ->
+                                    MachineProcess.matching(Machine.of(cluster, client), "^sleep 3600").stream())
                             .toList(),
                     List::isEmpty);
             return "it removes a job with several groups, and all else that was added";

@@ -4,6 +4,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.ClusterRun;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
@@ -39,7 +40,7 @@ public final class Selftest {
     private static void run(Checks checks, HostChecks host, Cluster cluster, ClusterRun run) {
         checks.repairWith(() -> {
             Chaos.on(cluster).healAll();
-            cluster.readiness().recover(Polling.READY_AGAIN);
+            Readiness.of(cluster).recover(Polling.READY_AGAIN);
         });
         checks.attempt("cluster/versions", () -> versions(cluster));
         host.run(cluster);
@@ -59,7 +60,7 @@ public final class Selftest {
     }
 
     private static String versions(Cluster cluster) {
-        for (AgentSystem system : cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(cluster)) {
             for (NodeSpec node : system.agents()) {
                 String chosen = cluster.topology().versions(node).of(system.agent());
                 Checks.require(

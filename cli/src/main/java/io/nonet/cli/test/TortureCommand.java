@@ -17,10 +17,13 @@ import io.nonet.cli.fault.Undisturbed;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.SoleUse;
 import io.nonet.observe.FileErrors;
@@ -291,16 +294,16 @@ public final class TortureCommand extends ClusterCommand {
      */
     private int torture(String name, Schedule schedule) {
         Cluster cluster = context.attach(name);
-        if (cluster.machinesOff().size() == cluster.machines().size()) {
+        if (Machine.allOff(cluster).size() == Machine.all(cluster).size()) {
             terminal.say("nonet: all machines of cluster " + name + " are down. Start them with ./nonet start"
                     + nameOption(name) + ".");
             return ExitCode.FAILED;
         }
-        SoleUse use = SoleUse.begin(cluster.directory());
+        SoleUse use = SoleUse.begin(ClusterDirectory.of(cluster));
         try {
             Undisturbed.require(cluster);
             // Earlier problems would be blamed on the schedule.
-            cluster.readiness().await(READY_BEFORE);
+            Readiness.of(cluster).await(READY_BEFORE);
             String command = repeatCommand(cluster, scheduleOptions());
             RunRecord record = RunRecord.start(
                     context.workingDirectory().resolve("runs"),

@@ -21,6 +21,7 @@ import io.nonet.cli.test.TortureOutcome.Failure;
 import io.nonet.cli.test.TortureOutcome.WorkloadResult;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Check;
@@ -220,7 +221,7 @@ final class TortureRunner implements AutoCloseable {
         String after = " after " + Words.seconds(result.recovery().toNanos());
         timeline.record(Check.of(
                 "the cluster is ready again within "
-                        + cluster.readiness().withSlack(Limits.RECOVERY).toSeconds() + " s",
+                        + Readiness.of(cluster).withSlack(Limits.RECOVERY).toSeconds() + " s",
                 result.unready().isEmpty(),
                 "no problems",
                 (result.unready().isEmpty() ? "no problems" : String.join("; ", result.unready())) + after));
@@ -299,7 +300,7 @@ final class TortureRunner implements AutoCloseable {
             return false;
         }
         try {
-            cluster.readiness().recover(Limits.RECOVERY);
+            Readiness.of(cluster).recover(Limits.RECOVERY);
         } catch (NotReadyException e) {
             terminal.say("nonet: cannot continue shrinking: " + e.getMessage());
             givenUp = true;

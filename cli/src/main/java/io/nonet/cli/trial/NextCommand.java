@@ -12,6 +12,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.reports.html.Survival;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -196,7 +197,7 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
                 .flatMap(job -> job.model().lastingServices().stream()
                         .filter(service -> service.job().equals(subject.job())
                                 && subject.group().equals(Optional.of(service.group())))
-                        .map(service -> job.file().withoutSecrets(service.name())))
+                        .map(service -> GivenValues.hide(job.file(), service.name())))
                 .distinct()
                 .toList());
         if (services.isEmpty() || FindingType.WORK_LOST.matches(problem.finding())) {

@@ -8,6 +8,7 @@ import io.nonet.cli.command.Table;
 import io.nonet.cli.trial.ProblemText;
 import io.nonet.cli.use.ServiceTable;
 import io.nonet.observe.Diagnosis;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.LastingStart.State;
@@ -63,7 +64,7 @@ record JobsResult(List<Outcome> outcomes, UnaryOperator<String> shown) {
     }
 
     private static String id(Outcome outcome) {
-        return outcome.job().file().withoutSecrets(outcome.job().spec().id());
+        return GivenValues.hide(outcome.job().file(), outcome.job().spec().id());
     }
 
     private static String words(Outcome outcome) {

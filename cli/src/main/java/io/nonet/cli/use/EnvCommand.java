@@ -6,6 +6,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.operator.internal.NodeWords;
 import java.io.File;
@@ -86,7 +87,7 @@ public final class EnvCommand extends ClusterCommand {
     private Change connect() {
         Cluster cluster = context.open(name());
         // Fails if the certificates are missing, with a clearer message than that of consul or nomad.
-        cluster.directory().read();
+        ClusterDirectory.of(cluster).read();
         TargetAgents agents = TargetAgents.of(cluster, node, warning -> warn(List.of(warning)));
         Map<String, String> variables = agents.lastingAddresses(context, name()).variables(cluster);
         return new Change(variables, ClientVariables.NAMES, AgentBinaries.folder(context, cluster, agents));

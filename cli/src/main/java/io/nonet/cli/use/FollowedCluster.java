@@ -3,6 +3,7 @@ package io.nonet.cli.use;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Project;
@@ -52,7 +53,7 @@ final class FollowedCluster {
                 .find(name)
                 .map(any -> new Project(context.workingDirectory()).own(any).orElse(any))
                 // Another project may have taken the name since.
-                .filter(any -> launcher.directory(any).equals(cluster.directory()));
+                .filter(any -> launcher.directory(any).equals(ClusterDirectory.of(cluster)));
         lookedAt = nanos();
         if (found.isEmpty() || found.get().machines().isEmpty()) {
             throw new EnvironmentUnusableException(

@@ -10,6 +10,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Owner;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.api.ApiAccess;
@@ -72,9 +73,9 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         Cluster cluster = context.open(name());
         TargetAgents agents = new TargetAgents(
-                Optional.ofNullable(consul).map(cluster::machine),
-                Optional.ofNullable(nomad).map(cluster::machine),
-                Optional.ofNullable(vault).map(cluster::machine));
+                Optional.ofNullable(consul).map(node -> Machine.of(cluster, node)),
+                Optional.ofNullable(nomad).map(node -> Machine.of(cluster, node)),
+                Optional.ofNullable(vault).map(node -> Machine.of(cluster, node)));
         TunnelFile file = file(context, name(), agents);
         agents.requireUp();
         TargetAgents.AgentAddresses written = agents.addresses();

@@ -51,7 +51,7 @@ public final class ImageCommand extends CliCommand {
                 throw wrong("no client of cluster " + name() + " has the driver docker");
             }
             List<Machine> up = all.stream()
-                    .flatMap(client -> cluster.findMachine(client).stream())
+                    .flatMap(client -> Machine.find(cluster, client).stream())
                     .filter(Machine::isUp)
                     .toList();
             cluster.timeline().addListener(new StepPrinter(terminal::say, true));

@@ -7,7 +7,9 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cli.use.WriteLoad.Counts;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.topology.Agent;
 import java.time.Duration;
@@ -129,7 +131,7 @@ public final class LoadCommand extends ClusterCommand {
     }
 
     private void requireSize(FollowedCluster cluster, Agent agent, LoadedStore store) {
-        if (cluster.now().machinesOff().size() == cluster.now().machines().size()) {
+        if (Machine.allOff(cluster.now()).size() == Machine.all(cluster.now()).size()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + name() + " is stopped.", "Start it with ./nonet start" + nameOption(name()) + ".");
         }
@@ -142,7 +144,7 @@ public final class LoadCommand extends ClusterCommand {
             return;
         }
         // Fails if the cluster has none.
-        var unused = cluster.now().consulSystem();
+        var unused = AgentSystem.consul(cluster.now());
         store.consulsLimit().filter(limit -> size > limit).ifPresent(limit -> {
             throw wrong("--size: expected at most the " + limit + " bytes that Consul takes, found " + size
                     + ".\n  What to do: write limits { kv_max_value_size = " + size

@@ -7,6 +7,7 @@ import io.nonet.cli.command.Terminal;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NamedNode;
+import io.nonet.cluster.NodeResolver;
 import io.nonet.cluster.Service;
 import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.docker.DockerProvisioner;
@@ -84,7 +85,7 @@ public final class NodeCommands {
             Map<String, ProcessBuilder> programs = new LinkedHashMap<>();
             for (NodeSpec target : nodes) {
                 // Fails if its machine is gone.
-                Machine machine = cluster.machine(target);
+                Machine machine = Machine.of(cluster, target);
                 // A busy droplet seems to be down, but may still run the command.
                 if (context.isOnDigitalOcean(name()) || machine.isUp()) {
                     ProcessBuilder process = onNode(context, cluster.name(), target.name(), program, hasTerminal);
@@ -168,7 +169,7 @@ public final class NodeCommands {
             Cluster cluster = context.open(name());
             NodeWords given = NodeWords.of(words, cluster.topology());
             Map<String, Set<String>> wanted = new LinkedHashMap<>();
-            for (NamedNode node : cluster.resolve(given.nodes())) {
+            for (NamedNode node : NodeResolver.of(cluster).resolve(given.nodes())) {
                 wanted.computeIfAbsent(node.name(), key -> new LinkedHashSet<>())
                         .addAll(services(cluster.topology(), node, given.service()));
             }
@@ -179,7 +180,7 @@ public final class NodeCommands {
                 for (String service : services) {
                     String prefix =
                             (wanted.size() == 1 ? "" : node + ": ") + (services.size() == 1 ? "" : service + ": ");
-                    log(cluster.machine(node), service).lines().forEach(line -> terminal.printRaw(prefix + line));
+                    log(Machine.of(cluster, node), service).lines().forEach(line -> terminal.printRaw(prefix + line));
                 }
             });
             return ExitCode.OK;
@@ -208,7 +209,7 @@ public final class NodeCommands {
             });
             boolean isSeveral = wanted.size() > 1;
             return NodeProcesses.start(programs, isSeveral).await(terminal, isSeveral, (node, code, printed) -> {
-                if (code == KILLED || !cluster.machine(node).isUp()) {
+                if (code == KILLED || !Machine.of(cluster, node).isUp()) {
                     terminal.say("nonet: " + node + ": its machine went down, so its logs end here");
                 }
             });

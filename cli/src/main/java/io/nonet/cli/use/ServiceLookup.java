@@ -169,7 +169,7 @@ final class ServiceLookup {
      * is known only on its node, so the port that the node publishes for it takes its place.
      */
     private Optional<Target> onItsNode(Instance instance) {
-        List<Machine> machines = cluster.now().machines();
+        List<Machine> machines = Machine.all(cluster.now());
         if (machines.stream().anyMatch(machine -> machine.address().equals(instance.address()))) {
             return Optional.of(new Target(instance.node(), instance.address(), instance.port()))
                     .filter(target -> target.port() > 0);
@@ -199,7 +199,7 @@ final class ServiceLookup {
     /** @param needsLeader whether a server keeps the question waiting while it has no leader, so that more time would not help */
     private <T> Optional<T> ask(Agent agent, boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
         Cluster now = cluster.now();
-        AgentSystem system = agent == Agent.CONSUL ? now.consulSystem() : now.nomadSystem();
+        AgentSystem system = agent == Agent.CONSUL ? AgentSystem.consul(now) : AgentSystem.nomad(now);
         Set<NodeSpec> servers = new LinkedHashSet<>();
         Optional.ofNullable(answering.remove(agent))
                 .filter(system.servers()::contains)

@@ -46,10 +46,11 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
          * without an agent reaches nothing. With ACLs they include the operator's tokens.
          */
         Map<String, String> variables(Cluster cluster) {
-            Map<String, String> values = variables(cluster.topology(), cluster.directory(), cluster::operatorToken);
+            Map<String, String> values =
+                    variables(cluster.topology(), ClusterDirectory.of(cluster), cluster::operatorToken);
             vault.ifPresent(uri -> {
                 values.put("VAULT_ADDR", uri.toString());
-                values.put("VAULT_CACERT", cluster.directory().ca().toString());
+                values.put("VAULT_CACERT", ClusterDirectory.of(cluster).ca().toString());
                 values.put("VAULT_TOKEN", cluster.vault().token());
             });
             return values;
@@ -101,7 +102,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
             if (named.isEmpty()) {
                 chosen.put(agent, server(cluster, check, warnings));
             } else if (named.get().runs(agent)) {
-                chosen.put(agent, cluster.machine(named.get()));
+                chosen.put(agent, Machine.of(cluster, named.get()));
                 String why = check.whySilent(List.of(named.get()));
                 if (!why.isEmpty()) {
                     warnings.accept(agent.title() + " on " + named.get().name() + " does not answer" + why + ".");
@@ -111,18 +112,21 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
         return new TargetAgents(
                 Optional.ofNullable(chosen.get(Agent.CONSUL)),
                 Optional.ofNullable(chosen.get(Agent.NOMAD)),
-                cluster.topology().vaultNode().flatMap(cluster::findMachine).filter(Machine::isUp));
+                cluster.topology()
+                        .vaultNode()
+                        .flatMap(server -> Machine.find(cluster, server))
+                        .filter(Machine::isUp));
     }
 
     private static Machine server(Cluster cluster, SystemCheck check, Consumer<String> warnings) {
         Optional<NodeSpec> best = check.bestServer();
         if (best.isPresent()) {
-            return cluster.machine(best.get());
+            return Machine.of(cluster, best.get());
         }
         List<NodeSpec> servers = check.system().servers();
         String advice = "see ./nonet status" + ClusterCommand.nameOption(cluster.name());
         Machine first = servers.stream()
-                .flatMap(node -> cluster.findMachine(node).stream())
+                .flatMap(node -> Machine.find(cluster, node).stream())
                 .filter(Machine::isUp)
                 .findFirst()
                 .orElseThrow(() -> new MachineException(

@@ -5,6 +5,7 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.BrowserCertificate;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.topology.Agent;
 import java.net.URI;
@@ -44,20 +45,22 @@ public final class UiCommand extends ClusterCommand {
         Map<Agent, URI> web = new EnumMap<>(Agent.class);
         agents.consul().ifPresent(api -> web.put(Agent.CONSUL, api.resolve(PATH)));
         agents.nomad().ifPresent(api -> web.put(Agent.NOMAD, api.resolve(PATH)));
-        Access access = cluster.directory().read();
+        Access access = ClusterDirectory.of(cluster).read();
         BrowserCertificate certificate = password == null
                 ? BrowserCertificate.of(cluster.name(), access)
                 : BrowserCertificate.of(cluster.name(), access, String.valueOf(password));
-        Path file = cluster.directory().writePkcs12(certificate.file());
+        Path file = ClusterDirectory.of(cluster).writePkcs12(certificate.file());
         String shown = password == null ? certificate.password() : "(the one you gave)";
         web.forEach((agent, address) -> terminal.print("%-13s%s".formatted(agent.title(), address)));
-        instructions(cluster.name(), file, cluster.directory().ca(), shown).forEach(terminal::print);
+        instructions(cluster.name(), file, ClusterDirectory.of(cluster).ca(), shown)
+                .forEach(terminal::print);
         if (cluster.topology().acl()) {
             terminal.print("");
             terminal.print("Then sign in with the operator's token, which is the content of this file:");
             web.keySet()
                     .forEach(agent -> terminal.print("  %-11s%s"
-                            .formatted(agent.title(), cluster.directory().token(agent))));
+                            .formatted(
+                                    agent.title(), ClusterDirectory.of(cluster).token(agent))));
         }
         return ExitCode.OK;
     }

@@ -6,6 +6,7 @@ import io.nonet.cli.TestingMachine;
 import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Owner;
@@ -67,7 +68,7 @@ class CommandRecorderTest {
                 Owner.current(),
                 true,
                 Instant.MAX,
-                cluster.directory().path());
+                ClusterDirectory.of(cluster).path());
         found = new ProvisionedCluster("nonet", Optional.empty(), Optional.of(lease), List.of(), true);
     }
 
@@ -145,13 +146,13 @@ class CommandRecorderTest {
                         "exec consul-0 -- consul kv put b [secret:VALUE_2]",
                         "exec consul-0 -- echo [secret:VALUE_1] consul",
                         "exec consul-0 -- grep -q [secret:VALUE_2]");
-        cluster.directory().delete();
-        assertThat(cluster.directory().path()).doesNotExist();
+        ClusterDirectory.of(cluster).delete();
+        assertThat(ClusterDirectory.of(cluster).path()).doesNotExist();
     }
 
     @Test
     void secretsStayOutOfWordsErrorsAndCopies() throws IOException {
-        Files.writeString(cluster.directory().path().resolve("consul-gossip.key"), "plainword");
+        Files.writeString(ClusterDirectory.of(cluster).path().resolve("consul-gossip.key"), "plainword");
         Files.writeString(context.workingDirectory().resolve("a.hcl"), "password = \"hunter2\"\nother = \"plainword\"");
         Files.writeString(context.workingDirectory().resolve("a.snap"), "\0hunter2");
         CommandRecorder recorder = start("exec consul-0 -- x -token=hunter2 plainword", "a.hcl", "a.snap");

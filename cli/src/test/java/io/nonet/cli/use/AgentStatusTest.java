@@ -8,7 +8,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.nonet.cli.TestingMachine;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
@@ -132,7 +134,7 @@ class AgentStatusTest {
             exchange.close();
         });
 
-        assertThatThrownBy(cluster().consulSystem()::leader)
+        assertThatThrownBy(AgentSystem.consul(cluster())::leader)
                 .hasMessageContaining("consul-0: error 500 (No known Consul servers)");
     }
 
@@ -164,7 +166,8 @@ class AgentStatusTest {
         assertThat(environment)
                 .doesNotContainValue("production")
                 .containsEntry(
-                        "CONSUL_HTTP_ADDR", cluster.machine("consul-0").consul().toString())
+                        "CONSUL_HTTP_ADDR",
+                        Machine.of(cluster, "consul-0").consul().toString())
                 .containsEntry("NOMAD_ADDR", ClientVariables.NOWHERE)
                 .containsEntry("VAULT_ADDR", ClientVariables.NOWHERE)
                 .containsEntry("NOMAD_VAR_count", "3");

@@ -78,6 +78,11 @@ public record Allocation(
         return clientStatus.equals("running");
     }
 
+    /** Whether it runs, and the servers have not told it to stop. */
+    public boolean isMeantToRunAndDoes() {
+        return isRunning() && desiredStatus.equals("run");
+    }
+
     /** Whether it has ended: complete, failed or lost. */
     public boolean isEnded() {
         return ENDED.contains(clientStatus);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.ServiceControl;
 import io.nonet.topology.NodeSpec;
@@ -22,7 +23,7 @@ public record ClientAgent(Cluster cluster, NodeSpec client) {
 
     /** Restarts it for Nonet's own ends. An agent that would leave is killed, so that its tasks stay and it remains eligible. */
     public void restartWithoutLeaving() {
-        ServiceControl services = cluster.machine(client).services();
+        ServiceControl services = Machine.of(cluster, client).services();
         if (leaves(settings())) {
             services.killAndKeepDown(Service.NOMAD);
             services.start(Service.NOMAD);

@@ -12,6 +12,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,15 +81,12 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     }
 
     private List<AllocationHealth> health(JobVersion version) {
-        return new RunningJob(actual.cluster(), version.spec(), version.model())
-                .health().stream()
-                        .map(one -> new AllocationHealth(
-                                one.allocation(),
-                                Stream.concat(
-                                                version.otherVersion(one.allocation()).stream(),
-                                                one.shortcomings().stream())
-                                        .toList()))
-                        .toList();
+        return SubmittedJobs.of(actual.cluster(), version.spec(), version.model()).health().stream()
+                .map(one -> new AllocationHealth(
+                        one.allocation(),
+                        Stream.concat(version.otherVersion(one.allocation()).stream(), one.shortcomings().stream())
+                                .toList()))
+                .toList();
     }
 
     /** Returns what the allocations have yet to prove. */
@@ -117,8 +115,8 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         }
         long running = all.stream()
                 .map(AllocationHealth::allocation)
-                .filter(one -> RunningJob.isMeantToRunAndDoes(one)
-                        && view.whyNotServing(one).isEmpty())
+                .filter(one ->
+                        one.isMeantToRunAndDoes() && view.whyNotServing(one).isEmpty())
                 .count();
         if (running != count) {
             failWithMessage(
@@ -297,7 +295,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
 
     private <T> String listed(List<T> allocations, Function<T, String> description) {
         if (allocations.isEmpty()) {
-            return actual.model().isParent()
+            return SubmittedJobs.model(actual).isParent()
                     ? "  (only the job that dispatch() returns has allocations)"
                     : "  (no allocations)";
         }

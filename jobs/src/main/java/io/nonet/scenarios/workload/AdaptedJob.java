@@ -74,7 +74,7 @@ public record AdaptedJob(
 
     /** The same for a cluster of this topology. Unless a version was chosen, newer settings are left out or translated. */
     public static AdaptedJob of(JobFile file, Topology topology, Function<JobFile, JobSpec> parser) {
-        boolean isDefault = !file.reading().isVersionChosen()
+        boolean isDefault = !JobSource.reading(file).isVersionChosen()
                 && topology.nodes(Agent.NOMAD).stream()
                         .allMatch(node -> topology.versions(node).nomad().equals(Versions.DEFAULT.nomad()));
         AdaptedJob job = parse(file, parser, isDefault ? Rewrite.ALWAYS : Rewrite.NEVER);
@@ -101,11 +101,13 @@ public record AdaptedJob(
         return new AdaptedJob(
                 job.file,
                 job.spec,
-                job.substitutes.changing(file::withoutSecrets),
+                job.substitutes.changing(text -> GivenValues.hide(file, text)),
                 job.unset,
                 job.model,
                 spec,
-                new ObstacleList(newerNeeds).changing(file::withoutSecrets).all());
+                new ObstacleList(newerNeeds)
+                        .changing(text -> GivenValues.hide(file, text))
+                        .all());
     }
 
     /** Fills in what Nomad misses, until it parses the file or misses something else. */
@@ -117,11 +119,11 @@ public record AdaptedJob(
         String hcl = file.hcl();
         // The same with its newer settings.
         String whole = hcl;
-        Reading reading = file.reading();
+        Reading reading = JobSource.reading(file);
         while (true) {
             JobSpec spec;
             try {
-                spec = parser.apply(file.withText(hcl).withReading(reading));
+                spec = parser.apply(JobSource.withReading(JobSource.withText(file, hcl), reading));
             } catch (JobFileException e) {
                 String error = e.reasonWithValues();
                 String older =
@@ -167,7 +169,7 @@ public record AdaptedJob(
             if (older.equals(hcl)) {
                 JobSpec original = newer.isEmpty() || reading.isHcl1() || reading.isOldVersion()
                         ? spec
-                        : NewerJob.withLeftOutValues(file.withText(whole), unset, parser);
+                        : NewerJob.withLeftOutValues(JobSource.withText(file, whole), unset, parser);
                 notChecked.addAll(checkReferences(new AdaptedJob(file, original, Substitutes.NONE, unset)));
                 List<String> gaps = new ArrayList<>();
                 for (GroupBlock.Volume volume : NewerJob.contendedVolumes(original, file)) {
@@ -210,7 +212,7 @@ public record AdaptedJob(
             return List.of("the names of its ports and secrets, which may depend on a variable without a value");
         }
         References references = new References(job.spec, job.file.hcl());
-        if (!references.mistakes().isEmpty() && !job.file.reading().isOldVersion()) {
+        if (!references.mistakes().isEmpty() && !JobSource.reading(job.file).isOldVersion()) {
             throw job.refusal(new ObstacleList(references.mistakes())).without(GivenValues.redaction(job.file));
         }
         return references.caveats();
@@ -286,7 +288,7 @@ public record AdaptedJob(
     }
 
     private AdaptedJob withOwnBuilds() {
-        if (file.reading().builds().equals(OwnBuilds.NONE)) {
+        if (JobSource.reading(file).builds().equals(OwnBuilds.NONE)) {
             return this;
         }
         Replacements replacements = new Replacements(file, spec);
@@ -420,7 +422,7 @@ public record AdaptedJob(
 
     /** Its substitutes, and the host volumes that one client of this topology would have for it. */
     public Substitutes substitutesOn(Topology topology) {
-        return substitutes.and(VolumeLayout.expected(topology, this).changing(file::withoutSecrets));
+        return substitutes.and(VolumeLayout.expected(topology, this).changing(text -> GivenValues.hide(file, text)));
     }
 
     /**
@@ -437,7 +439,7 @@ public record AdaptedJob(
                         JobModel.of(written, file.name(), file.hcl()),
                         file.needs().sharing().keySet())
                 .all().stream()
-                        .map(refusal -> refusal.changing(file::withoutSecrets))
+                        .map(refusal -> refusal.changing(text -> GivenValues.hide(file, text)))
                         .toList();
     }
 

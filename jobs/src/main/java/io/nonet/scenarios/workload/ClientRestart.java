@@ -54,7 +54,7 @@ final class ClientRestart {
                 .ifPresent(text -> Notes.add(cluster.timeline(), FindingType.PROVIDED, text));
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
-        Parallel.forEach(clients, client -> configure(cluster, cluster.machine(client), registry, files));
+        Parallel.forEach(clients, client -> configure(cluster, Machine.of(cluster, client), registry, files));
         await("clients with the new settings", TIMEOUT)
                 .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)));
     }

@@ -8,6 +8,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.operator.Operator;
@@ -95,7 +96,8 @@ public interface ClusterStory {
 
     /** One of the jobs in this artifact, such as {@code web}, for the datacenters, pools and drivers of the cluster's clients. */
     default JobSpec shipped(String job) {
-        return ShippedJobs.fit(JobFile.shipped(job).parse(cluster().nomad()), cluster());
+        return ShippedJobs.fit(
+                JobParser.of(ShippedJobFiles.read(job)).parse(cluster().nomad()), cluster());
     }
 
     /** Runs a job as a step; see {@link RunningJob#run(Cluster, JobSpec)}. */
@@ -105,7 +107,7 @@ public interface ClusterStory {
 
     /** Waits until the cluster is ready. Nonet helps only if it does not heal by itself, and then warns. */
     default void awaitReady() {
-        step("wait until the cluster is ready", () -> cluster().readiness().heal(Polling.READY_AGAIN));
+        step("wait until the cluster is ready", () -> Readiness.of(cluster()).heal(Polling.READY_AGAIN));
     }
 
     /** This moment of the timeline, in nanoseconds. */

@@ -15,17 +15,22 @@ import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 /** Collects the values that were given for a job, to hide them. {@link SecretValues} has the rule for what stays visible. */
-final class GivenValues {
+public final class GivenValues {
     /** {@code DispatchPayloadSizeLimit} in {@code nomad/job_endpoint.go} of Nomad 1.6.3. */
     private static final int LARGEST_PAYLOAD = 16 << 10;
 
-    /** A job file is a record, which has no room for this. */
+    /** A job file is immutable, so it has no room for this. */
     private static final Map<JobFile, Known> KNOWN = new WeakHashMap<>();
 
     /** @param stamps the times and sizes of the files that were read for it */
     private record Known(List<Long> stamps, Redaction redaction) {}
 
     private GivenValues() {}
+
+    /** A text without the values that were given for the job. */
+    public static String hide(JobFile file, String text) {
+        return redaction(file).apply(text);
+    }
 
     /**
      * All texts to hide.
@@ -36,7 +41,7 @@ final class GivenValues {
         JobNeeds needs = file.needs();
         SecretValues values = new SecretValues(file.hcl())
                 .addValues(file.variables().values())
-                .addValues(file.environment().values())
+                .addValues(JobParser.of(file).environment().values())
                 .addValues(given(needs, needs.consulKeys()))
                 .addValues(needs.dispatch().meta().values());
         file.variableFiles().forEach(path -> values.addVariableFile(ValuesFile.text(path)));
@@ -49,7 +54,7 @@ final class GivenValues {
                 .toList());
         registry.login()
                 .ifPresent(login -> values.addPasswords(DockerLogin.read(login).passwords()));
-        return Stream.concat(values.texts().stream(), file.reading().secrets().get().stream())
+        return Stream.concat(values.texts().stream(), JobSource.reading(file).secrets().get().stream())
                 .toList();
     }
 

@@ -51,7 +51,7 @@ final class JavaDriver {
     }
 
     private static void install(Cluster cluster, NodeSpec client) {
-        Machine machine = cluster.machine(client);
+        Machine machine = Machine.of(cluster, client);
         machine.installJava(line -> cluster.timeline().record(new Observation.LogLine("nonet", NAME, line)));
         String allowed = cluster.topology().drivers(client).stream()
                 .map(Driver::label)

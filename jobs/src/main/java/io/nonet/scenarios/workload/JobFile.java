@@ -2,23 +2,11 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.ApiException;
-import io.nonet.client.Json;
-import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.Reading;
-import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
-import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
-import io.nonet.topology.internal.Resources;
 import io.nonet.topology.internal.Utf8;
 import java.io.BufferedInputStream;
 import java.io.CharConversionException;
@@ -32,58 +20,46 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A job file: HCL, or the JSON that {@code nomad job run -output} prints.
- *
- * @param name the file's name in messages, such as its path
- * @param hcl the file's text
- * @param path absolute; empty unless the file was {@linkplain #read read}
- * @param variables as given by {@code -var}
- * @param variableFiles as given by {@code -var-file}, in their order
- * @param needs what the job needs in the cluster
- * @param reading how Nonet reads it; its type is not part of the API
+ * A job file: HCL, or the JSON that {@code nomad job run -output} prints. Immutable.
  */
-public record JobFile(
-        String name,
-        String hcl,
-        Optional<Path> path,
-        Map<String, String> variables,
-        List<Path> variableFiles,
-        JobNeeds needs,
-        Reading reading) {
-    /** Nomad's name for job files that it gets over its API. */
-    private static final String NAME_AT_NOMAD = "input.hcl";
+public final class JobFile {
+    private final String name;
+    private final String hcl;
+    private final Optional<Path> path;
+    private final Map<String, String> variables;
+    private final List<Path> variableFiles;
+    private final JobNeeds needs;
 
-    public JobFile {
-        requireNonNull(name, "name");
-        requireNonNull(hcl, "hcl");
-        requireNonNull(path, "path");
-        variables = Map.copyOf(variables);
-        variableFiles = List.copyOf(variableFiles);
-        requireNonNull(needs, "needs");
-    }
+    /** How Nonet reads it. */
+    final Reading reading;
 
-    public JobFile(
+    JobFile(
             String name,
             String hcl,
             Optional<Path> path,
             Map<String, String> variables,
             List<Path> variableFiles,
-            JobNeeds needs) {
-        this(name, hcl, path, variables, variableFiles, needs, Reading.USUAL);
+            JobNeeds needs,
+            Reading reading) {
+        this.name = requireNonNull(name, "name");
+        this.hcl = requireNonNull(hcl, "hcl");
+        this.path = requireNonNull(path, "path");
+        this.variables = Map.copyOf(variables);
+        this.variableFiles = List.copyOf(variableFiles);
+        this.needs = requireNonNull(needs, "needs");
+        this.reading = reading;
+    }
+
+    private JobFile(String name, String hcl, Optional<Path> path) {
+        this(name, hcl, path, Map.of(), List.of(), JobNeeds.NONE, Reading.USUAL);
     }
 
     /** A job file without variables and functions that read files. */
     public JobFile(String name, String hcl) {
-        this(name, hcl, Optional.empty(), Map.of(), List.of(), JobNeeds.NONE);
-    }
-
-    /** One of the job files in this artifact by its name, such as {@code web} for {@code jobs/web.nomad}. */
-    public static JobFile shipped(String job) {
-        String name = "jobs/" + job + ".nomad";
-        return new JobFile(name, Resources.text(JobFile.class, "/" + name));
+        this(name, hcl, Optional.empty());
     }
 
     /**
@@ -109,8 +85,7 @@ public record JobFile(
             if (hcl.isBlank()) {
                 throw new JobFileException(file + ": expected a job in HCL, found an empty file");
             }
-            return new JobFile(
-                    file.toString(), hcl, Optional.of(file.toAbsolutePath()), Map.of(), List.of(), JobNeeds.NONE);
+            return new JobFile(file.toString(), hcl, Optional.of(file.toAbsolutePath()));
         } catch (NoSuchFileException e) {
             throw new JobFileException(file + ": no such job file", e);
         } catch (CharConversionException e) {
@@ -135,13 +110,7 @@ public record JobFile(
             if (hcl.isBlank()) {
                 throw new JobFileException(name + ": expected a job in HCL or JSON, found nothing");
             }
-            return new JobFile(
-                    name,
-                    hcl,
-                    Optional.of(folder.toAbsolutePath().resolve(".input.nomad")),
-                    Map.of(),
-                    List.of(),
-                    JobNeeds.NONE);
+            return new JobFile(name, hcl, Optional.of(folder.toAbsolutePath().resolve(".input.nomad")));
         } catch (IOException e) {
             throw new JobFileException("Cannot read " + name + ": " + FileErrors.reason(e), e);
         }
@@ -175,8 +144,11 @@ public record JobFile(
     public JobFile withArtifact(String artifact, Path file) {
         OwnArtifacts.requireUsable(file);
         OwnBuilds builds = reading.builds();
-        return withReading(reading.with(new OwnBuilds(
-                JobNeeds.merged(builds.artifacts(), Map.of(artifact, file.toAbsolutePath())), builds.images())));
+        return JobSource.withReading(
+                this,
+                reading.with(new OwnBuilds(
+                        JobNeeds.merged(builds.artifacts(), Map.of(artifact, file.toAbsolutePath())),
+                        builds.images())));
     }
 
     /**
@@ -186,22 +158,9 @@ public record JobFile(
      */
     public JobFile withImage(String image, String own) {
         OwnBuilds builds = reading.builds();
-        return withReading(
+        return JobSource.withReading(
+                this,
                 reading.with(new OwnBuilds(builds.artifacts(), JobNeeds.merged(builds.images(), Map.of(image, own)))));
-    }
-
-    JobFile withText(String text) {
-        return new JobFile(name, text, path, variables, variableFiles, needs, reading);
-    }
-
-    /** The same files, of which each accepts values for the variables of the others. Nomad still refuses one that no file has. */
-    public static List<JobFile> together(List<JobFile> files) {
-        return SharedVariables.declare(files);
-    }
-
-    /** Not part of the API. */
-    public JobFile withReading(Reading other) {
-        return new JobFile(name, hcl, path, variables, variableFiles, needs, other);
     }
 
     public JobFile withNeeds(JobNeeds newNeeds) {
@@ -218,135 +177,56 @@ public record JobFile(
      *     reads more than 2000 files or 8 MB
      */
     public JobSpec parse(Cluster cluster) {
-        cluster.timeline().keepSecret(GivenValues.toHide(this));
-        Topology topology = cluster.topology();
-        boolean isTextAlone =
-                path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty() && !reading.isHcl1() && !isJobInJson();
-        return isTextAlone
-                ? explained(topology, () -> parse(cluster.nomad()))
-                : parse(serverThatIsUp(cluster), topology);
+        return JobParser.of(this).parse(cluster);
     }
 
-    private static Machine serverThatIsUp(Cluster cluster) {
-        List<NodeSpec> servers = cluster.topology().nomadServers();
-        return cluster.directory().activeFaults().isEmpty()
-                ? cluster.machine(servers.get(0))
-                : servers.stream()
-                        .map(cluster::machine)
-                        .filter(Machine::isUp)
-                        .findFirst()
-                        .orElseGet(() -> cluster.machine(servers.get(0)));
+    /** The file's name in messages, such as its path. */
+    public String name() {
+        return name;
     }
 
-    /**
-     * The same without a cluster.
-     *
-     * @param machine any that has the version of Nomad of the topology's servers
-     */
-    public JobSpec parse(Machine machine, Topology topology) {
-        return explained(topology, () -> parseOn(machine));
+    /** The file's text. */
+    public String hcl() {
+        return hcl;
     }
 
-    private JobSpec explained(Topology topology, Supplier<JobSpec> parser) {
-        ParserLimits.requireDepth(name, hcl);
-        JobSpec spec;
-        try {
-            spec = parser.get();
-        } catch (JobFileException e) {
-            throw TemplateSigns.ofRefused(this, Story.reason(e))
-                    .map(template -> new JobFileException(template, e))
-                    .orElseGet(() -> new NeededVersion(name, topology).explain(e, hcl))
-                    .without(GivenValues.redaction(this));
-        }
-        TemplateSigns.ofParsed(this, spec).ifPresent(template -> {
-            throw new JobFileException(template.changing(this::withoutSecrets));
-        });
-        return spec;
+    /** Its absolute path; empty unless the file was {@linkplain #read read}. */
+    public Optional<Path> path() {
+        return path;
     }
 
-    private JobSpec parseOn(Machine machine) {
-        try {
-            ObjectNode json = Json.parse(isJobInJson() ? hcl : NomadCommand.output(machine, this), ObjectNode.class);
-            JsonNode job = json != null && json.has("Job") ? json.get("Job") : json;
-            if (job instanceof ObjectNode found && !found.path("ID").asText("").isEmpty()) {
-                return new JobSpec(found);
-            }
-            throw new JobFileException(name + ": expected a job with a name, found one without");
-        } catch (JsonProcessingException e) {
-            throw new JobFileException(name + ": nomad job run -output printed no valid JSON", e);
-        }
+    /** The values that were given as by {@code -var}. */
+    public Map<String, String> variables() {
+        return variables;
     }
 
-    /**
-     * Has Nomad parse the text alone, without variables and functions that read files.
-     *
-     * @throws JobFileException if the file is wrong, with Nomad's message and the line
-     */
-    public JobSpec parse(NomadClient nomad) {
-        try {
-            return callNomad(() -> nomad.jobs().parse(hcl, false));
-        } catch (IllegalArgumentException e) {
-            throw new JobFileException(name + ": expected a job with a name, found one without", e);
-        }
+    /** The files that were given as by {@code -var-file}, in their order. */
+    public List<Path> variableFiles() {
+        return variableFiles;
     }
 
-    /**
-     * Has Nomad plan the job from this file.
-     *
-     * @throws JobFileException if Nomad refuses the job, with its message
-     * @throws io.nonet.client.ClientException if Nomad does not answer, or cannot plan now
-     */
-    JobPlan plan(NomadClient nomad, JobSpec spec) {
-        return callNomad(() -> nomad.inNamespace(spec.namespace()).jobs().plan(spec));
+    /** What the job needs in the cluster. */
+    public JobNeeds needs() {
+        return needs;
     }
 
-    /** A text without the values that were given for the job. */
-    public String withoutSecrets(String text) {
-        return GivenValues.redaction(this).apply(text);
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof JobFile file && values().equals(file.values());
     }
 
-    /** The environment variables {@code NOMAD_VAR_…}; they apply only to a file that was read. */
-    Map<String, String> environment() {
-        Map<String, String> found = new HashMap<>(System.getenv());
-        found.keySet().removeIf(variable -> path.isEmpty() || !variable.startsWith("NOMAD_VAR_"));
-        return found;
+    @Override
+    public int hashCode() {
+        return values().hashCode();
+    }
+
+    private List<Object> values() {
+        return List.of(name, hcl, path, variables, variableFiles, needs, reading);
     }
 
     /** Only the file's name: its text and its variables may hold secrets. */
     @Override
     public String toString() {
         return "JobFile[" + name + "]";
-    }
-
-    private <T> T callNomad(Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (ApiException e) {
-            throw e.isRefused() ? new JobFileException(withFileName(e), e) : e;
-        }
-    }
-
-    private String withFileName(ApiException e) {
-        String message = e.body().strip();
-        return message.contains(NAME_AT_NOMAD) ? message.replace(NAME_AT_NOMAD, name) : name + ": " + message;
-    }
-
-    /** Whether the file is a job in JSON. Nomad also takes HCL in JSON syntax, which has {@code job} in small letters. */
-    boolean isJobInJson() {
-        // Templates may begin with a brace, too.
-        if (!hcl.stripLeading().matches("(?s)\\{(?![{%#]).*")) {
-            return false;
-        }
-        try {
-            ObjectNode json = Json.parse(hcl, ObjectNode.class);
-            return json != null && (json.has("Job") || json.has("ID"));
-        } catch (JsonProcessingException e) {
-            throw new JobFileException(
-                    name + ": expected a job in JSON, found a syntax error"
-                            + (e.getLocation() == null
-                                    ? ""
-                                    : " at line " + e.getLocation().getLineNr()) + ": " + FileErrors.reason(e),
-                    e);
-        }
     }
 }

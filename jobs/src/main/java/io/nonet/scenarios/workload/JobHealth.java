@@ -66,8 +66,8 @@ record JobHealth(RunningJob job) {
     }
 
     private List<AllocationHealth> ofAllocations(UnaryOperator<ServiceInstance> completion) {
-        List<ServiceBlock> inConsul = job.model().servicesInConsul();
-        List<ServiceBlock> inNomad = job.model().servicesInNomad();
+        List<ServiceBlock> inConsul = SubmittedJobs.model(job).servicesInConsul();
+        List<ServiceBlock> inNomad = SubmittedJobs.model(job).servicesInNomad();
         List<ServiceInstance> instances = inConsul.stream()
                 .flatMap(service -> namesInConsul(service).stream()
                         .flatMap(name -> service.has(ProxyBlock.Kind.PROXY)
@@ -78,7 +78,7 @@ record JobHealth(RunningJob job) {
                 .map(completion)
                 .toList();
         // The servers report their allocations as healthy for some more seconds.
-        ClientView faults = ClientView.ofFaults(job.cluster(), job.model());
+        ClientView faults = ClientView.ofFaults(job.cluster(), SubmittedJobs.model(job));
         return job.allocations().stream()
                 .map(allocation -> allocation.isRunning() && faults.isOff(allocation)
                         ? new AllocationHealth(allocation, List.of("its machine is off"))
@@ -95,8 +95,8 @@ record JobHealth(RunningJob job) {
     }
 
     Set<String> servicesDown() {
-        List<ServiceBlock> inConsul = job.model().servicesInConsul();
-        List<ServiceBlock> inNomad = job.model().servicesInNomad();
+        List<ServiceBlock> inConsul = SubmittedJobs.model(job).servicesInConsul();
+        List<ServiceBlock> inNomad = SubmittedJobs.model(job).servicesInNomad();
         List<String> healthyGroups = inNomad.isEmpty()
                 ? List.of()
                 : job.healthy().stream().map(Allocation::taskGroup).toList();

@@ -44,7 +44,7 @@ record JobState(
     /** @param withChecks whether to ask for the checks of its services, which needs Consul and the clients */
     static JobState read(RunningJob any, boolean withChecks, Set<String> without) {
         JobVersion version = JobVersion.current(any.cluster(), any.spec());
-        RunningJob job = new RunningJob(any.cluster(), version.spec(), version.model());
+        RunningJob job = SubmittedJobs.of(any.cluster(), version.spec(), version.model());
         // Before the allocations, so that an evaluation that is complete has placed its own.
         List<Evaluation> evaluations = version.history().evaluations();
         List<AllocationHealth> all = withChecks

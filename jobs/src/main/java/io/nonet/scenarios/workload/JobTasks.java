@@ -117,7 +117,7 @@ record JobTasks(RunningJob job) {
 
     /** An allocation of a job that has only one group, so that nobody looks into the wrong one. */
     Allocation anyAllocation(boolean orCompleted) {
-        if (job.model().groups().size() > 1) {
+        if (SubmittedJobs.model(job).groups().size() > 1) {
             throw new IllegalStateException("Job " + job.id() + " has several groups; pass one of running()");
         }
         return new JobWaits(job).anyAllocation(orCompleted, WorkloadSteps.GET_HEALTHY);

@@ -154,7 +154,7 @@ final class JobVolumes {
         String folder = needs.sharingOf(name) == Sharing.SHARED ? sharedFolder(name) : Mounts.folder(name, false);
         String file = "/etc/nomad.d/own-volume-" + name + ".hcl";
         Parallel.forEach(clients, client -> {
-            Machine machine = cluster.machine(client);
+            Machine machine = Machine.of(cluster, client);
             if (having.contains(client)) {
                 machine.run(TIMEOUT, "cannot make " + folder, List.of("mkdir", "-p", "-m", "777", folder));
                 // HCL: in JSON Nomad does not understand nested blocks.
@@ -169,7 +169,7 @@ final class JobVolumes {
 
     private String sharedFolder(String name) {
         if (clients.size() > 1
-                && !cluster.machine(clients.get(0))
+                && !Machine.of(cluster, clients.get(0))
                         .exec(TIMEOUT, List.of("mountpoint", "-q", HostVolume.SHARED))
                         .succeeded()) {
             throw new JobFileException(
@@ -185,7 +185,7 @@ final class JobVolumes {
                 .sorted()
                 .forEach(path -> {
                     List<String> link = List.of("sh", "-c", LINK, "sh", path, sharedFolder(path));
-                    if (Parallel.map(clients, client -> cluster.machine(client)
+                    if (Parallel.map(clients, client -> Machine.of(cluster, client)
                                     .exec(TIMEOUT, link)
                                     .succeeded())
                             .contains(false)) {
@@ -207,7 +207,7 @@ final class JobVolumes {
         if (!paths.isEmpty()) {
             List<String> command = Stream.concat(Stream.of("sh", "-c", MAKE_PATHS, "sh"), paths.stream())
                     .toList();
-            Parallel.map(clients, client -> cluster.machine(client)
+            Parallel.map(clients, client -> Machine.of(cluster, client)
                             .run(TIMEOUT, "cannot make the job's paths", command))
                     .stream()
                     .flatMap(String::lines)
@@ -220,7 +220,7 @@ final class JobVolumes {
         boolean isShared = folders.values().stream().allMatch(path -> path.startsWith(HostVolume.SHARED));
         Parallel.forEach(
                 folders.entrySet().stream().limit(isShared ? 1 : Long.MAX_VALUE).toList(),
-                target -> copy(given, cluster.machine(target.getKey()), target.getValue()));
+                target -> copy(given, Machine.of(cluster, target.getKey()), target.getValue()));
     }
 
     private void copy(Path given, Machine machine, String target) {

@@ -48,9 +48,11 @@ record JobWaits(RunningJob job, Limit limitBy) {
 
     /** A rollout takes the instances one after the other. */
     Duration healthLimit() {
-        int count = job.model().groups().stream().mapToInt(GroupBlock::count).sum();
+        int count = SubmittedJobs.model(job).groups().stream()
+                .mapToInt(GroupBlock::count)
+                .sum();
         return RECOVERY_LIMIT
-                .plus(Uptime.forWait(job.model(), job.cluster()).limit())
+                .plus(Uptime.forWait(SubmittedJobs.model(job), job.cluster()).limit())
                 .plus(new JobTimes(job.spec()).minHealthyTime().multipliedBy(count));
     }
 
@@ -167,7 +169,7 @@ record JobWaits(RunningJob job, Limit limitBy) {
     }
 
     void completed(Duration limit) {
-        if (!job.model().isBatch()) {
+        if (!SubmittedJobs.model(job).isBatch()) {
             throw new IllegalStateException("Job " + job.id() + " never completes; use awaitHealthy");
         }
         requireAllocations();
@@ -179,7 +181,7 @@ record JobWaits(RunningJob job, Limit limitBy) {
         requireAllocations();
         Function<JobState, Optional<Allocation>> first = state -> {
             List<Allocation> running = state.allocations().stream()
-                    .filter(one -> state.version().has(one) && RunningJob.isMeantToRunAndDoes(one))
+                    .filter(one -> state.version().has(one) && one.isMeantToRunAndDoes())
                     .toList();
             ClientView view = new ClientView(job.cluster(), state.version().model(), running);
             Predicate<Allocation> runs =
@@ -213,7 +215,7 @@ record JobWaits(RunningJob job, Limit limitBy) {
     }
 
     private void requireAllocations() {
-        if (job.model().isParent()) {
+        if (SubmittedJobs.model(job).isParent()) {
             throw new IllegalStateException("Job " + job.id() + " is periodic or parameterized, and has no allocations"
                     + " of its own; wait for the job that dispatch() or work() returns");
         }

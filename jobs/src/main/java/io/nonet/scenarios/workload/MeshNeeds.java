@@ -78,7 +78,7 @@ public record MeshNeeds(Map<String, String> entries, List<Intention> intentions)
     }
 
     private Optional<String> write(Cluster cluster, String file) {
-        Machine server = cluster.machine(cluster.topology().consulServers().get(0));
+        Machine server = Machine.of(cluster, cluster.topology().consulServers().get(0));
         String path = "/run/nonet-entry";
         server.write(List.of(new MachineFile(path, requireNonNull(entries.get(file)), 0600)));
         ExecResult result =

@@ -83,7 +83,7 @@ final class NeutralSubstitutes {
             TaskBlock task = job.model().tasks().get(i);
             if (!task.mounts().isEmpty() && !task.driver().equals(written.get(i).driver())) {
                 editor.at(task.settings().get().origin()).remove(List.of("volumes", "mount", "mounts"));
-                changes.add(job.file().withoutSecrets("task " + task.name() + ": runs without its mounts"));
+                changes.add(GivenValues.hide(job.file(), "task " + task.name() + ": runs without its mounts"));
             }
         }
         AdaptedJob changed = job.with(job.file().needs(), editor.spec(), Substitutes.of(changes));

@@ -50,7 +50,7 @@ final class NewerJob {
     static JobSpec withLeftOutValues(JobFile file, List<String> unset, Function<JobFile, JobSpec> parser) {
         LeftOutValues values = new LeftOutValues(file.hcl(), unset);
         try {
-            return parser.apply(file.withText(values.text()));
+            return parser.apply(JobSource.withText(file, values.text()));
         } catch (JobFileException e) {
             throw new JobFileException(
                     values.withOriginalLines(Story.reason(e), file.name())

@@ -52,7 +52,7 @@ final class NomadCommand {
             return new NomadCommand(file).runAlone(machine);
         }
         Path path = file.path().get();
-        FileScope scope = file.reading().scopeOf(path);
+        FileScope scope = JobSource.reading(file).scopeOf(path);
         List<JobFileException> refusals = new ArrayList<>();
         for (Path working : scope.fitting(path, file.hcl())) {
             try {
@@ -100,14 +100,14 @@ final class NomadCommand {
         StringBuilder run = new StringBuilder(
                 "cd " + ShellWord.quoted(working.toString()) + " || exit\nulimit -t " + PROCESSOR_SECONDS + "\n");
         // Every user of the host sees the command line, so the values go through the environment.
-        Map<String, String> environment = new TreeMap<>(file.environment());
+        Map<String, String> environment = new TreeMap<>(JobParser.of(file).environment());
         file.variables().forEach((variable, value) -> environment.put("NOMAD_VAR_" + variable, value));
         StringBuilder entries = new StringBuilder();
         environment.forEach((name, value) -> entries.append(name + "=" + value + "\0"));
         files.add(new MachineFile(folder + "/environment", entries.toString(), 0600));
         files.add(new MachineFile(working + "/" + fileName, file.hcl(), 0600));
         run.append("exec <" + folder + "/environment " + WITH_ENVIRONMENT + " nomad job run -output");
-        if (file.reading().isHcl1()) {
+        if (JobSource.reading(file).isHcl1()) {
             // It has no variables.
             run.append(" -hcl1 -hcl2-strict=false");
         } else {

@@ -254,7 +254,7 @@ public class NomadConsulComparison implements AutoCloseable {
                 }
             }
             for (Allocation allocation : allocations) {
-                boolean shouldHaveServices = RunningJob.isMeantToRunAndDoes(allocation)
+                boolean shouldHaveServices = allocation.isMeantToRunAndDoes()
                         && readyNodes.contains(allocation.nodeName())
                         && aliveNodes.contains(allocation.nodeName());
                 if (shouldHaveServices) {

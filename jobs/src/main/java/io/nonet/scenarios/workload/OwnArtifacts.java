@@ -75,7 +75,7 @@ final class OwnArtifacts {
 
     /** Copies the files that a job downloads to the clients. */
     static void provide(Cluster cluster, AdaptedJob job) {
-        for (Path file : job.file().reading().builds().artifacts().values()) {
+        for (Path file : JobSource.reading(job.file()).builds().artifacts().values()) {
             if (downloads(job, file)) {
                 new Story(cluster.timeline())
                         .step("copy " + file.getFileName() + " to the clients", () -> serve(cluster, read(file)));
@@ -84,7 +84,7 @@ final class OwnArtifacts {
     }
 
     static void requireAllUsed(AdaptedJob job, List<AdaptedJob> together) {
-        job.file().reading().builds().artifacts().forEach((name, file) -> {
+        JobSource.reading(job.file()).builds().artifacts().forEach((name, file) -> {
             if (!job.substitutes().standIns() && together.stream().noneMatch(other -> downloads(other, file))) {
                 throw job.refusal(List.of("no artifact or jar_path has '" + name
                                 + "' in its name, so nothing would run " + file.getFileName() + "; its artifacts are "
@@ -109,7 +109,7 @@ final class OwnArtifacts {
     private static void serve(Cluster cluster, byte[] content) {
         String checksum = checksum(content);
         Map<Boolean, List<Machine>> byPower = cluster.topology().nomadClients().stream()
-                .map(cluster::machine)
+                .map(node -> Machine.of(cluster, node))
                 .collect(Collectors.partitioningBy(Machine::isUp));
         requireNonNull(byPower.get(false))
                 .forEach(

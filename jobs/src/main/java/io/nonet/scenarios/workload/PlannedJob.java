@@ -6,6 +6,7 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -161,7 +162,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         JobModel job = adapted.model();
         needed.requireFor(job);
         requireOwnNamespaces(topology, file, job);
-        if (file.isJobInJson()) {
+        if (JobParser.of(file).isJobInJson()) {
             needed.dropped(spec).ifPresent(warnings);
         }
         IgnoredSettings ignored = new IgnoredSettings(spec, topology);
@@ -222,7 +223,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         JobFile file = job.file();
         JobPlan plan;
         try {
-            plan = file.plan(cluster.nomad(), spec);
+            plan = JobParser.of(file).plan(cluster.nomad(), spec);
         } catch (JobFileException e) {
             throw new NeededVersion(file.name(), cluster.topology()).explain(e, "");
         }
@@ -231,10 +232,11 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
                         Notes.add(cluster.timeline(), FindingType.PROVIDED, file.name() + ": Nomad warns: " + warning));
         if (job.model().isParent()) {
             // Nomad places only the jobs that it launches from this one, so plan it as one of them.
-            plan = file.plan(cluster.nomad(), spec.with(json -> json.remove(List.of("Periodic", "ParameterizedJob"))));
+            plan = JobParser.of(file)
+                    .plan(cluster.nomad(), spec.with(json -> json.remove(List.of("Periodic", "ParameterizedJob"))));
         }
         if (!isPlaceable(plan, job.model()) && volumes.widen()) {
-            plan = file.plan(cluster.nomad(), spec);
+            plan = JobParser.of(file).plan(cluster.nomad(), spec);
         }
         if (!isPlaceable(plan, job.model())) {
             throw new JobFileException(
@@ -289,7 +291,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** The processors of all clients' hosts. Containers on one host share its processors, and have its boot ID. */
     private static int processors(Cluster cluster) {
         return cluster.topology().nomadClients().stream()
-                .map(client -> cluster.machine(client)
+                .map(client -> Machine.of(cluster, client)
                         .exec(Duration.ofSeconds(10), List.of("sh", "-c", "nproc; cat /proc/sys/kernel/random/boot_id"))
                         .stdout())
                 .distinct()

@@ -37,8 +37,8 @@ final class Replacements {
 
     /** @throws JobFileException if a name fits several things, or no image. An artifact may be meant for another job */
     JobSpec apply() {
-        new TreeMap<>(file.reading().builds().artifacts()).forEach(this::replaceArtifact);
-        new TreeMap<>(file.reading().builds().images()).forEach(this::replaceImage);
+        new TreeMap<>(JobSource.reading(file).builds().artifacts()).forEach(this::replaceArtifact);
+        new TreeMap<>(JobSource.reading(file).builds().images()).forEach(this::replaceImage);
         return editor.spec();
     }
 
@@ -122,6 +122,6 @@ final class Replacements {
     }
 
     private JobFileException refusal(String problem) {
-        return new JobFileException(file.withoutSecrets(file.name() + ": " + problem));
+        return new JobFileException(GivenValues.hide(file, file.name() + ": " + problem));
     }
 }

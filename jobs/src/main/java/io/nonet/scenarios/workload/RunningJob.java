@@ -9,6 +9,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobSubmission;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.jobs.internal.KeptData;
@@ -17,18 +18,17 @@ import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.observe.FileErrors;
 import io.nonet.topology.NodeSpec;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A job that was submitted to Nomad.
@@ -40,22 +40,27 @@ import java.util.stream.Collectors;
  * the cause, and one that reaches its limit a {@link org.awaitility.core.ConditionTimeoutException} with what it saw last. With its usual limit a wait also ends
  * once it is unlikely to succeed, and with one of your own only if it cannot. Methods that only
  * look, such as {@link #running} and {@link #healthy}, return the allocations of all versions.
- *
- * @param spec the version with which this object was made
- * @param model what Nonet has read from that version; its type is not part of the API
  */
-public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
-    public RunningJob {
-        requireNonNull(cluster, "cluster");
-        requireNonNull(spec, "spec");
-    }
+public final class RunningJob {
+    private final Cluster cluster;
+    private final JobSpec spec;
 
+    /** What Nonet has read from {@link #spec}. */
+    final JobModel model;
+
+    /** Stands for a version that was submitted in another way. It submits nothing. */
     public RunningJob(Cluster cluster, JobSpec spec) {
         this(cluster, spec, JobModel.of(spec));
     }
 
+    RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
+        this.cluster = requireNonNull(cluster, "cluster");
+        this.spec = requireNonNull(spec, "spec");
+        this.model = model;
+    }
+
     /**
-     * Plans the job in a file, see {@link PlannedJob#plan}, and submits it. Returns before allocations are placed.
+     * Plans the job in a file, and submits it. Returns before allocations are placed.
      *
      * @throws JobFileException if the file is wrong, or the clients cannot run the job
      */
@@ -70,7 +75,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     public static RunningJob runKeepingData(Cluster cluster, JobFile file) {
         AdaptedJob job = AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster));
         KeptData data = KeptData.of(
-                cluster.directory(),
+                ClusterDirectory.of(cluster),
                 file.needs().consulKeys().keySet(),
                 file.needs().nomadVariables().keySet());
         return run(cluster, PlannedJob.plan(cluster, job, List.of(), data).spec());
@@ -251,6 +256,15 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
         return spec.id();
     }
 
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    /** The version with which this object was made. */
+    public JobSpec spec() {
+        return spec;
+    }
+
     /**
      * Submits a changed copy of {@link #spec}. Returns before allocations are placed.
      *
@@ -333,7 +347,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
         if (!model.isParent()) {
             throw new IllegalStateException("Job " + id() + " is neither parameterized nor periodic, and runs already");
         }
-        return launch(meta, payload, "Pass its meta and payload to dispatch().");
+        return SubmittedJobs.launch(this, meta, payload, "Pass its meta and payload to dispatch().");
     }
 
     /** The same without a payload. */
@@ -344,48 +358,6 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     /** The same without meta. */
     public RunningJob dispatch() {
         return dispatch(Map.of());
-    }
-
-    /**
-     * Starts the job's work now: launches a periodic job, dispatches a parameterized one. Does nothing for other jobs.
-     *
-     * @param with meta and payload for a parameterized job
-     * @return the job that has the allocations
-     * @throws JobFileException if Nomad refuses the dispatch, or the payload cannot be read
-     */
-    public RunningJob work(JobNeeds.Dispatch with) {
-        try {
-            byte[] payload = with.payload().isEmpty() || model.parameters().isEmpty()
-                    ? new byte[0]
-                    : Files.readAllBytes(with.payload().get());
-            return launch(with.meta(), payload, "Set --payload FILE and --meta NAME=VALUE, or use JobNeeds.Dispatch.");
-        } catch (IOException e) {
-            throw new JobFileException(
-                    "Cannot read the payload " + with.payload().orElseThrow() + ": " + FileErrors.reason(e), e);
-        }
-    }
-
-    /** The dispatch of a job that is also periodic has a periodic child. */
-    private RunningJob launch(Map<String, String> meta, byte[] payload, String remedy) {
-        if (model.parameters().isPresent()) {
-            String dispatched;
-            try {
-                dispatched = nomad().jobs().dispatch(id(), payload, meta).id();
-            } catch (ApiException e) {
-                throw new JobFileException(
-                        "Cannot dispatch job " + id() + ": " + e.body().strip() + "\n" + remedy, e);
-            }
-            return child(dispatched).launch(meta, payload, remedy);
-        }
-        if (model.periodic().isPresent()) {
-            String evaluation = nomad().jobs().launchPeriodic(id());
-            return child(nomad().evaluations().read(evaluation).orElseThrow().jobId());
-        }
-        return this;
-    }
-
-    private RunningJob child(String id) {
-        return new RunningJob(cluster, nomad().jobs().spec(id).orElseThrow());
     }
 
     /**
@@ -486,7 +458,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     public List<Allocation> running() {
         ClientView faults = ClientView.ofFaults(cluster, model);
         return allocations().stream()
-                .filter(one -> isMeantToRunAndDoes(one) && !faults.isOff(one))
+                .filter(one -> one.isMeantToRunAndDoes() && !faults.isOff(one))
                 .toList();
     }
 
@@ -506,23 +478,9 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
                 .toList();
     }
 
-    public static boolean isMeantToRunAndDoes(Allocation allocation) {
-        return allocation.isRunning() && allocation.desiredStatus().equals("run");
-    }
-
     /** The health of all allocations that Nomad still knows. Asks Consul first. */
     public List<AllocationHealth> health() {
         return new JobHealth(this).ofAllocations();
-    }
-
-    /**
-     * Checks that each task of the current version runs, or can still start. Call it while the job starts: in Awaitility's {@code untilAsserted} it ends the wait.
-     *
-     * @throws TaskEndedException if a task has ended, and Nomad will not restart or reschedule it
-     * @see StartWatch
-     */
-    public void requireTasksAlive() {
-        new StartWatch(this, ignored -> {}).requireAlive();
     }
 
     /** The running allocations whose services pass their checks at this moment. Only {@link #awaitHealthy} shows that they stay up. */
@@ -558,5 +516,20 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     /** A client of any Nomad server, in the job's namespace. */
     public NomadClient nomad() {
         return cluster.nomad().inNamespace(spec.namespace());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof RunningJob job && cluster.equals(job.cluster) && spec.equals(job.spec);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(cluster, spec);
+    }
+
+    @Override
+    public String toString() {
+        return "RunningJob[" + id() + "]";
     }
 }

@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lets several job files take the same values for their variables. */
-final class SharedVariables {
+public final class SharedVariables {
     private SharedVariables() {}
 
-    static List<JobFile> declare(List<JobFile> files) {
+    /** The same files, of which each accepts values for the variables of the others. Nomad still refuses one that no file has. */
+    public static List<JobFile> declare(List<JobFile> files) {
         if (files.size() == 1) {
             return files;
         }
@@ -35,6 +36,6 @@ final class SharedVariables {
                 .filter(name -> !own.contains(name))
                 .map(name -> "\nvariable \"" + name + "\" {\n  default = null\n}\n")
                 .collect(Collectors.joining());
-        return file.withText(file.hcl() + more);
+        return JobSource.withText(file, file.hcl() + more);
     }
 }

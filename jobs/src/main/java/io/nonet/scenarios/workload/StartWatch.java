@@ -85,6 +85,15 @@ public final class StartWatch {
     }
 
     /**
+     * Checks that each task of the current version runs, or can still start. Call it while the job starts: in Awaitility's {@code untilAsserted} it ends the wait.
+     *
+     * @throws TaskEndedException if a task has ended, and Nomad will not restart or reschedule it
+     */
+    public static void requireTasksAlive(RunningJob job) {
+        new StartWatch(job, ignored -> {}).requireAlive();
+    }
+
+    /**
      * Checks that each task runs, or that Nomad will restart or reschedule it. In Awaitility's {@code untilAsserted} it ends the wait.
      *
      * @throws TaskEndedException if Nomad has given up a task by its restart and reschedule policies. Nomad may reschedule for ever, so a

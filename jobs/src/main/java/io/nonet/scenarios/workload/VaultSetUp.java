@@ -122,7 +122,7 @@ final class VaultSetUp {
         if (vault.policy(mark).isPresent()) {
             return;
         }
-        Machine machine = cluster.vault().machine();
+        Machine machine = Machine.ofVault(cluster);
         String folder = "/run/nonet-vault-setup";
         machine.write(List.of(new MachineFile(folder + "/script", script, 0600)));
         String run = "trap 'rm -rf $0' EXIT; umask 077; cd $0 && timeout $1 bash -e script >/dev/null";

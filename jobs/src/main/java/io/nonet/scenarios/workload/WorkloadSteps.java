@@ -58,7 +58,7 @@ public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison 
     public RunningJob run(String job, UnaryOperator<JobSpec> change, int healthy) {
         JobSpec spec = change.apply(shipped(job));
         long start = now();
-        RunningJob running = step("run " + JobFile.shipped(job).name(), () -> RunningJob.run(cluster, spec));
+        RunningJob running = step("run " + ShippedJobFiles.read(job).name(), () -> RunningJob.run(cluster, spec));
         step(
                 "wait until " + healthy + " allocations of " + running.id() + " are healthy",
                 () -> awaitCount(running, healthy, GET_HEALTHY, state -> state.lackOfHealth(healthy)));
@@ -72,7 +72,7 @@ public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison 
      */
     public void awaitHealthy(RunningJob job, int count) {
         Duration limit = GET_HEALTHY.plus(
-                Uptime.forScenario(job.model(), cluster.timeline()).limit());
+                Uptime.forScenario(SubmittedJobs.model(job), cluster.timeline()).limit());
         awaitCount(
                 job,
                 count,

@@ -39,7 +39,7 @@ class GivenValuesTest {
                 folder.resolve("prod.vars"),
                 "\uFEFFlicence = <<END\r\nfrom-a-heredoc\r\nEND\r\npasswords = [\"from-a-list\"]\r\n");
 
-        assertThat(WEB.withVariableFile(file).withoutSecrets("passwords from-a-heredoc from-a-list"))
+        assertThat(GivenValues.hide(WEB.withVariableFile(file), "passwords from-a-heredoc from-a-list"))
                 .isEqualTo("passwords [redacted] [redacted]");
     }
 
@@ -55,9 +55,9 @@ class GivenValuesTest {
                 .withDispatch(new Dispatch(Map.of("a", "of-the-meta"), Optional.empty()))
                 .withRegistry(new Registry(Optional.empty(), Optional.of(login), Optional.of("http://me:of-proxy@p")));
 
-        assertThat(WEB.withVariable("a", "[\"of-a-variable\"]")
-                        .withNeeds(needs)
-                        .withoutSecrets("of-a-variable of-a-key of-an-item of-vault of-the-meta of-login of-proxy")
+        assertThat(GivenValues.hide(
+                                WEB.withVariable("a", "[\"of-a-variable\"]").withNeeds(needs),
+                                "of-a-variable of-a-key of-an-item of-vault of-the-meta of-login of-proxy")
                         .split(" ", -1))
                 .containsOnly("[redacted]");
     }
@@ -70,7 +70,7 @@ class GivenValuesTest {
 
         Files.writeString(file, "a = \"the-second-value\"");
 
-        assertThat(job.withoutSecrets("the-second-value")).isEqualTo("[redacted]");
+        assertThat(GivenValues.hide(job, "the-second-value")).isEqualTo("[redacted]");
     }
 
     @Test
@@ -100,6 +100,6 @@ class GivenValuesTest {
         JobFile file = new JobFile("a.nomad", "")
                 .withNeeds(JobNeeds.NONE.withDispatch(new JobNeeds.Dispatch(Map.of(), Optional.of(payload))));
 
-        assertThat(file.withoutSecrets("got payload-4711-value")).isEqualTo("got [redacted]");
+        assertThat(GivenValues.hide(file, "got payload-4711-value")).isEqualTo("got [redacted]");
     }
 }

@@ -93,7 +93,7 @@ class JobFileTest {
         try (TestingCluster agents = new TestingCluster(folder)) {
             agents.answers("/v1/jobs/parse", "{\"ID\": \"\", \"Name\": \"\"}");
 
-            assertThatThrownBy(() -> new JobFile("my.nomad", "job \"\" {}")
+            assertThatThrownBy(() -> JobParser.of(new JobFile("my.nomad", "job \"\" {}"))
                             .parse(agents.cluster().nomad()))
                     .isInstanceOf(JobFileException.class)
                     .hasMessage("my.nomad: expected a job with a name, found one without");

@@ -73,9 +73,8 @@ class JobHealthTest {
         allocationIs("failed", "dead", TERMINATED);
         agents.answers("/v1/client/fs/logs/" + ID, "no database configured\n");
 
-        assertThatThrownBy(
-                        job("{'Name': 'web', 'ReschedulePolicy': {'Attempts': 0, 'Unlimited': false}}")
-                                ::requireTasksAlive)
+        assertThatThrownBy(() -> StartWatch.requireTasksAlive(
+                        job("{'Name': 'web', 'ReschedulePolicy': {'Attempts': 0, 'Unlimited': false}}")))
                 .isInstanceOf(TaskEndedException.class)
                 .hasMessageStartingWith("Task main of shop.web[0] on c ended: Exit Code: 3; its last output:\n"
                         + "  no database configured");
@@ -95,7 +94,7 @@ class JobHealthTest {
                 .containsExactly("Task main of shop.web[0] on c ended: Exit Code: 3; it wrote no output\n"
                         + "Nomad restarts it in 17 s.");
         allocationIs("failed", "dead", TERMINATED);
-        assertThatCode(job::requireTasksAlive).doesNotThrowAnyException();
+        assertThatCode(() -> StartWatch.requireTasksAlive(job)).doesNotThrowAnyException();
     }
 
     @Test
@@ -103,7 +102,7 @@ class JobHealthTest {
         allocationIs("failed", "dead", TERMINATED + "," + TERMINATED + "," + TERMINATED);
         agents.answers("/v1/client/fs/logs/" + ID, "");
 
-        assertThatThrownBy(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")::requireTasksAlive)
+        assertThatThrownBy(() -> StartWatch.requireTasksAlive(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")))
                 .hasMessageEndingWith("Exit Code: 3; it wrote no output");
     }
 
@@ -116,7 +115,7 @@ class JobHealthTest {
         agents.answers("/v1/client/fs/logs/" + ID, "");
         RunningJob job = job("{'Name': 'web', 'ReschedulePolicy': {'Attempts': 0, 'Unlimited': false}}");
 
-        assertThat(catchThrowable(job::requireTasksAlive) instanceof TaskEndedException)
+        assertThat(catchThrowable(() -> StartWatch.requireTasksAlive(job)) instanceof TaskEndedException)
                 .isEqualTo(isGivenUp);
     }
 
@@ -126,14 +125,15 @@ class JobHealthTest {
                 {"Type": "Template", "DisplayMessage": "Missing: kv.block(shop/level)"}""");
         agents.answers("/v1/kv/shop/level", "[]");
 
-        assertThatThrownBy(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")::requireTasksAlive)
+        assertThatThrownBy(() -> StartWatch.requireTasksAlive(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")))
                 .hasMessage("Task main of shop.web[0] on c cannot start: Missing: kv.block(shop/level)\n"
                         + "The job waits for a Consul key: set it with --key PATH=VALUE, or in JobNeeds.");
-        assertThatCode(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}, {'Name': 'writer'}]}")::requireTasksAlive)
+        assertThatCode(() -> StartWatch.requireTasksAlive(
+                        job("{'Name': 'web', 'Tasks': [{'Name': 'main'}, {'Name': 'writer'}]}")))
                 .doesNotThrowAnyException();
         agents.answers("/v1/kv/shop/level", """
                 [{"Key": "shop/level", "Value": "aW5mbw==", "CreateIndex": 1, "ModifyIndex": 1, "LockIndex": 0}]""");
-        assertThatCode(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")::requireTasksAlive)
+        assertThatCode(() -> StartWatch.requireTasksAlive(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")))
                 .doesNotThrowAnyException();
     }
 
@@ -143,7 +143,8 @@ class JobHealthTest {
                 {"Type": "Driver Failure", "DisplayMessage": "binary \\"nowhere\\" could not be found"},
                 {"Type": "Not Restarting", "DisplayMessage": "Error was unrecoverable"}""");
 
-        assertThatThrownBy(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}, {'Name': 'other'}]}")::requireTasksAlive)
+        assertThatThrownBy(() -> StartWatch.requireTasksAlive(
+                        job("{'Name': 'web', 'Tasks': [{'Name': 'main'}, {'Name': 'other'}]}")))
                 .hasMessage("Task main of shop.web[0] on c cannot start: binary \"nowhere\" could not be found");
     }
 
@@ -151,8 +152,8 @@ class JobHealthTest {
     void allowsAPrestartTaskToEnd() {
         allocationIs("running", "dead", TERMINATED.replace('3', '0'));
 
-        assertThatCode(job("""
-                        {'Name': 'web', 'Tasks': [{'Name': 'main', 'Lifecycle': {'Hook': 'prestart'}}]}""")::requireTasksAlive).doesNotThrowAnyException();
+        assertThatCode(() -> StartWatch.requireTasksAlive(job("""
+                        {'Name': 'web', 'Tasks': [{'Name': 'main', 'Lifecycle': {'Hook': 'prestart'}}]}"""))).doesNotThrowAnyException();
     }
 
     private RunningJob job(String group) {

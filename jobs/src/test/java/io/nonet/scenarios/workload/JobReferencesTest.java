@@ -64,7 +64,8 @@ class JobReferencesTest {
     @Test
     void aReleaseMayFixTheReferencesOfItsOldVersion() {
         assertThatCode(() -> read(
-                        FILE.withReading(Reading.USUAL.asOldVersion()), "'Services':[{'Tags':['${NOMAD_PORT_www}']}]"))
+                        JobSource.withReading(FILE, Reading.USUAL.asOldVersion()),
+                        "'Services':[{'Tags':['${NOMAD_PORT_www}']}]"))
                 .doesNotThrowAnyException();
     }
 

@@ -57,9 +57,8 @@ class VaultNeedsTest {
     void hidesAShortSecretUnlessTheJobFileHasThatWord() {
         VaultNeeds needs = VaultNeeds.NONE.withSecret("kv/a", "pw", "hunter2").withSecret("kv/a", "user", "shop");
 
-        assertThat(new JobFile("a", "job \"shop\" {}")
-                        .withNeeds(JobNeeds.NONE.withVault(needs))
-                        .withoutSecrets("shop hunter2"))
+        assertThat(GivenValues.hide(
+                        new JobFile("a", "job \"shop\" {}").withNeeds(JobNeeds.NONE.withVault(needs)), "shop hunter2"))
                 .isEqualTo("shop [redacted]");
         assertThat(needs.toString()).doesNotContain("hunter2");
     }

@@ -1,6 +1,7 @@
 package io.nonet.pipeline.internal;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.junit.Story;
@@ -14,6 +15,7 @@ import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.LastingStart;
@@ -51,7 +53,7 @@ public final class LastingJobs {
         try (OldFiles git = new OldFiles()) {
             for (JobEntry entry : list.jobs()) {
                 for (JobFile file :
-                        JobFile.together(list.read(entry, git).request().files())) {
+                        SharedVariables.declare(list.read(entry, git).request().files())) {
                     if (byName.putIfAbsent(file.name(), file) != null) {
                         list.host()
                                 .say("nonet: job " + entry.name() + " has " + file.name()
@@ -152,7 +154,7 @@ public final class LastingJobs {
             variables.addAll(file.needs().nomadVariables().keySet());
         }
         List<Outcome> outcomes = new ArrayList<>(
-                new LastingStart(cluster, run).run(jobs, KeptData.of(cluster.directory(), keys, variables)));
+                new LastingStart(cluster, run).run(jobs, KeptData.of(ClusterDirectory.of(cluster), keys, variables)));
         outcomes.addAll(refused.values());
         return outcomes;
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeShell;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -33,7 +34,7 @@ public record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
         // The agent may ask any server.
         premise("all servers have the entry", await("the entry", SOON), () -> assertThat(
                         cluster.topology().consulServers())
-                .allMatch(server -> cluster.machine(server)
+                .allMatch(server -> Machine.of(cluster, server)
                         .exec(SOON, List.of("sh", "-c", "consul config read -stale -kind service-defaults -name web"))
                         .succeeded()));
         client().write("/var/tmp/web.hcl", """

@@ -20,6 +20,7 @@ import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
@@ -93,7 +94,7 @@ public record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         RunningJob job = run(file("task-network").parse(cluster));
         Supplier<Boolean> hasPanicked = () -> clients().stream()
                 .anyMatch(client ->
-                        cluster.machine(client).log(Service.NOMAD, 200).contains("newNetworkManager"));
+                        Machine.of(cluster, client).log(Service.NOMAD, 200).contains("newNetworkManager"));
         premise(
                 "the task runs, or its client has crashed",
                 await("either", SOON).pollInterval(Duration.ofMillis(500)),
@@ -112,7 +113,7 @@ public record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 .map(JobStub::id)
                 .hasSize(1);
         premise("one run has begun, and later ones are skipped", staysSo(), oneRun);
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         nomad.restart(leader(nomad));
         awaitReady();
         verify("there is still one run", staysSo(), oneRun);
@@ -239,10 +240,10 @@ public record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         step("wait until the old certificate has expired", () -> await("its expiry", lifetime.plus(SOON))
                 .until(() -> cluster.timeline().instant().isAfter(expiry)));
         // That ends the connection which Nomad has open.
-        cluster.consulSystem().restart(client);
+        AgentSystem.consul(cluster).restart(client);
         run(file("ghost").parse(cluster));
         // Consul may reset the connection before Nomad has read why.
-        Supplier<Boolean> isRefused = () -> cluster.machine(client)
+        Supplier<Boolean> isRefused = () -> Machine.of(cluster, client)
                 .log(Service.NOMAD, 200)
                 .matches("(?s).*(tls: (bad|expired) certificate|still unable to update services in Consul).*");
         premise(
@@ -270,7 +271,7 @@ public record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     private void checkPasses(JobFile file) {
         RunningJob job = start(file, 1);
         Allocation allocation = job.running().get(0);
-        Machine client = cluster.machine(allocation.nodeName());
+        Machine client = Machine.of(cluster, allocation.nodeName());
         String url = "http://" + client.address() + ":"
                 + cluster.nomad().allocations().ports(allocation.id()).get("http") + "/health?full=1";
         premise("the service answers", await("an answer", SOON), () -> assertThat(
@@ -314,6 +315,6 @@ public record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     }
 
     private static JobFile file(String name) {
-        return JobFile.shipped("bugs/" + name);
+        return ShippedJobFiles.read("bugs/" + name);
     }
 }

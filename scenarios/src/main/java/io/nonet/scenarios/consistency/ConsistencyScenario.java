@@ -17,7 +17,9 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.workload.RunningWorkload;
 import io.nonet.chaos.workload.Workload;
 import io.nonet.client.consul.Consistency;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
@@ -77,7 +79,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                     .ifPresentOrElse(
                             fault -> injectAndHeal("cause the fault: " + disturbance, fault, workload),
                             () -> restartAll(raft, workload));
-            step("wait until the cluster is ready", () -> cluster.readiness().heal(READY_AGAIN));
+            step("wait until the cluster is ready", () -> Readiness.of(cluster).heal(READY_AGAIN));
             awaitCalls(workload, "after the fault", now());
         } catch (RuntimeException | AssertionError late) {
             // The calls so far may have shown something worse.
@@ -114,7 +116,8 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
     }
 
     private void injectAndHeal(String description, Fault fault, RunningWorkload workload) {
-        Duration time = FAULT_TIME.multipliedBy(cluster.consulSystem().timers().raftMultiplier());
+        Duration time =
+                FAULT_TIME.multipliedBy(AgentSystem.consul(cluster).timers().raftMultiplier());
         try (var injection = inject(description, fault)) {
             premise("the fault took effect", injection::awaitEffect);
             long effectiveSince = now();
@@ -148,7 +151,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                     () -> await(
                                     ENOUGH_CALLS + " successful calls",
                                     WAIT_LIMIT.plus(
-                                            cluster.consulSystem().timers().slack()))
+                                            AgentSystem.consul(cluster).timers().slack()))
                             .untilAsserted(() -> assertThat(workload.acknowledgedSince(keys(workload, mode), since))
                                     .isGreaterThanOrEqualTo(ENOUGH_CALLS)));
         }
@@ -212,7 +215,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
             premise("the agent runs as a new process", restart::awaitEffect);
         }
         raft.awaitCaughtUp(server, leaderIndex);
-        step("wait until all servers are healthy", () -> cluster.readiness().heal(READY_AGAIN));
+        step("wait until all servers are healthy", () -> Readiness.of(cluster).heal(READY_AGAIN));
     }
 
     /** The faults of Consul's servers during which clients read and write. */

@@ -9,6 +9,7 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.client.consul.Consistency;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Needs;
@@ -18,9 +19,9 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.observe.Task;
@@ -86,7 +87,7 @@ public record ConnectScenario(Cluster cluster, Story story) implements ClusterSt
                         await(
                                         "no leader",
                                         SOON.plus(WITHOUT_LEADER)
-                                                .plus(cluster.consulSystem()
+                                                .plus(AgentSystem.consul(cluster)
                                                         .timers()
                                                         .slack()))
                                 .during(WITHOUT_LEADER),
@@ -141,7 +142,7 @@ public record ConnectScenario(Cluster cluster, Story story) implements ClusterSt
     }
 
     private RunningJob start() {
-        RunningJob mesh = step("run job mesh", () -> RunningJob.run(cluster, JobFile.shipped("mesh")));
+        RunningJob mesh = step("run job mesh", () -> RunningJob.run(cluster, ShippedJobFiles.read("mesh")));
         step("allow calls from front to api", () -> allow(true));
         premise("the job is healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                         mesh.healthy())

@@ -51,7 +51,7 @@ public record ConsulServicesScenario(Cluster cluster, Story story) implements Cl
                 "register an instance with the agent of each node",
                 () -> nodes.forEach(node -> register(node, PORT, HEALTHY)));
         Map<String, String> all = nodes.stream()
-                .collect(toMap(NodeSpec::name, node -> cluster.machine(node).address()));
+                .collect(toMap(NodeSpec::name, node -> Machine.of(cluster, node).address()));
         check("every agent finds all instances at their addresses", () -> checkEveryAgentFinds(all));
         step("report all instances as failed", () -> nodes.forEach(node -> report(node, CheckStatus.CRITICAL)));
         check("no agent finds an instance", () -> checkEveryAgentFinds(Map.of()));
@@ -107,7 +107,7 @@ public record ConsulServicesScenario(Cluster cluster, Story story) implements Cl
     @DisplayName("Consul drops a service that fails its HTTP check")
     void aServiceThatDoesNotAnswerIsLeftOut() {
         NodeSpec node = clients().get(1);
-        try (var server = new WebServer(cluster.machine(node))) {
+        try (var server = new WebServer(Machine.of(cluster, node))) {
             ServiceCheck http = ServiceCheck.http(CHECK, "http://127.0.0.1:" + WebServer.PORT + "/", INTERVAL);
             step(
                     "register a service with an HTTP check every " + INTERVAL.toSeconds() + " s",
@@ -146,7 +146,7 @@ public record ConsulServicesScenario(Cluster cluster, Story story) implements Cl
         check("DNS returns all instances again", () -> checkDns(clients, List.of(PORT, PORT + 1, PORT + 2)));
 
         check("DNS reports that an unknown service does not exist", () -> assertThat(
-                        new Dns(cluster.machine(clients().get(0))).addresses("nobodys"))
+                        new Dns(Machine.of(cluster, clients().get(0))).addresses("nobodys"))
                 .isEqualTo(new DnsAnswer(3, List.of(), List.of())));
     }
 
@@ -159,14 +159,14 @@ public record ConsulServicesScenario(Cluster cluster, Story story) implements Cl
     /** Asks the agents of a Consul server, a Nomad server and a client. With ACLs only clients have a token for DNS. */
     private void checkDns(List<NodeSpec> nodes, List<Integer> ports) {
         List<String> addresses =
-                nodes.stream().map(node -> cluster.machine(node).address()).toList();
+                nodes.stream().map(node -> Machine.of(cluster, node).address()).toList();
         for (NodeSpec asked : cluster.topology().acl()
                 ? clients()
                 : List.of(
                         cluster.topology().consulServers().get(0),
                         cluster.topology().nomadServers().get(0),
                         clients().get(0))) {
-            Dns dns = new Dns(cluster.machine(asked));
+            Dns dns = new Dns(Machine.of(cluster, asked));
             await("DNS of " + asked.name(), AgentsView.KNOWN_TO_SERVERS).untilAsserted(() -> {
                 assertThat(dns.addresses(SERVICE).addresses())
                         .as("A records, by the agent of %s", asked.name())

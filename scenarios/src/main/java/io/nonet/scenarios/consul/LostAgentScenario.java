@@ -7,6 +7,7 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
@@ -146,7 +147,7 @@ public record LostAgentScenario(Cluster cluster, Story story) implements Cluster
      * which runs all nodes on two cores, covers passing the change on to the servers.
      */
     private Bound failureSeen() {
-        Bound gossip = GossipSettings.failureSeen(cluster.consulSystem());
+        Bound gossip = GossipSettings.failureSeen(AgentSystem.consul(cluster));
         return new Bound(gossip.limit() + 5, "s", gossip.formula() + " + 5 s for a busy machine");
     }
 }

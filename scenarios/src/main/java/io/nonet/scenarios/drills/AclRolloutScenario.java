@@ -7,6 +7,8 @@ import io.nonet.client.ApiException;
 import io.nonet.client.consul.CatalogNode;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterClients;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
@@ -84,7 +86,7 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
     private void allowAllInConsul() {
         setPolicy("allow");
         String token = secret(server().run("consul acl bootstrap -format=json"));
-        cluster.useOperatorToken(Agent.CONSUL, token);
+        ClusterClients.of(cluster).useOperatorToken(Agent.CONSUL, token);
         server().write("/etc/nonet/operator-consul.env", "export CONSUL_HTTP_TOKEN=" + token + "\n");
     }
 
@@ -93,7 +95,7 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
     }
 
     private void setPolicy(String policy) {
-        restartAll(cluster.consulSystem(), node -> cluster.shell(node)
+        restartAll(AgentSystem.consul(cluster), node -> cluster.shell(node)
                 .run("echo 'acl { enabled = true, default_policy = \"" + policy
                         + "\", enable_token_persistence = true }' >/etc/consul.d/acl.hcl"));
     }
@@ -102,7 +104,7 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
     private void giveTokensToConsul() {
         server().run("consul acl token update -id=00000000-0000-0000-0000-000000000002 -policy-name="
                 + policy("look-ups", LOOK_UPS));
-        for (NodeSpec node : cluster.consulSystem().agents()) {
+        for (NodeSpec node : AgentSystem.consul(cluster).agents()) {
             String token = createToken(
                     "-node-identity=" + node.name() + ":" + cluster.topology().datacenter());
             cluster.shell(node).asCommand("consul acl set-agent-token agent TOKEN", () -> cluster.consul(node)
@@ -114,7 +116,7 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
     /** An agent without its token seems to work until something about its node changes. */
     private void requireAgentTokens() {
         String change = "echo 'node_meta { drill = \"done\" }' >/etc/consul.d/meta.hcl && sv hup /etc/service/consul";
-        cluster.machines().forEach(machine -> machine.run(SOON, "cannot reload Consul", List.of("sh", "-c", change)));
+        Machine.all(cluster).forEach(machine -> machine.run(SOON, "cannot reload Consul", List.of("sh", "-c", change)));
         await("the change in the catalog", Polling.READY_AGAIN)
                 .untilAsserted(() -> assertThat(cluster.consul().catalog().nodes())
                         .filteredOn(node -> !node.meta().containsKey("drill"))
@@ -124,7 +126,7 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
 
     /** The same restart gives Nomad its token for Consul. Once the leader has ACLs, the operator can get a token. */
     private void turnOnInNomad(String consulToken) {
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         Consumer<NodeSpec> configure = node -> {
             cluster.shell(node).write("/etc/nomad.d/token.hcl", "consul { token = \"" + consulToken + "\" }\n");
             cluster.shell(node).run("echo 'acl { enabled = true }' >/etc/nomad.d/acl.hcl");
@@ -133,8 +135,9 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
             configure.accept(server);
             restartServer(nomad, server);
         }
-        cluster.useOperatorToken(
-                Agent.NOMAD, secret(cluster.shell(leader(nomad)).run("nomad acl bootstrap -json")));
+        ClusterClients.of(cluster)
+                .useOperatorToken(
+                        Agent.NOMAD, secret(cluster.shell(leader(nomad)).run("nomad acl bootstrap -json")));
         for (NodeSpec client : clients()) {
             configure.accept(client);
             nomad.restart(client);
@@ -159,7 +162,7 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
         cluster.shell(server)
                 .asCommand(
                         "sv restart /etc/service/" + system.agent().label(),
-                        () -> cluster.machine(server).services().restart(system.service()));
+                        () -> Machine.of(cluster, server).services().restart(system.service()));
         step("wait until all servers agree on a leader", () -> await("a leader", Polling.READY_AGAIN)
                 .until(system::leader, any -> true));
     }

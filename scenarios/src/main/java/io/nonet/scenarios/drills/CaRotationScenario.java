@@ -10,6 +10,8 @@ import io.nonet.cluster.Access;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
@@ -39,13 +41,13 @@ public record CaRotationScenario(Cluster cluster, Story story) implements Cluste
     @DisplayName("the authority is replaced without an outage")
     void theAuthorityIsReplaced() {
         try (Drill drill = new Drill(cluster, story)) {
-            Access old = cluster.directory().read();
+            Access old = ClusterDirectory.of(cluster).read();
             Set<String> allocations = drill.web.runningIds();
             operator().rotateCa();
-            MutualTls ofOld =
-                    MutualTls.client(old.operator(), cluster.directory().read().caCertificatePem());
+            MutualTls ofOld = MutualTls.client(
+                    old.operator(), ClusterDirectory.of(cluster).read().caCertificatePem());
             drill.reached("no agent accepts a certificate of the old authority", () -> {
-                for (AgentSystem system : cluster.systems()) {
+                for (AgentSystem system : AgentSystem.all(cluster)) {
                     assertThat(system.agents()).allSatisfy(node -> {
                         assertThat(system.answers(node))
                                 .as("%s answers the operator", node.name())
@@ -75,7 +77,11 @@ public record CaRotationScenario(Cluster cluster, Story story) implements Cluste
             Instant now = cluster.timeline().instant();
             Authority next = CertificateRotation.on(cluster).newAuthority(ClusterSecrets.DEFAULT_LIFETIME);
             Identity identity = next.issue(
-                    cluster.topology(), node, cluster.machine(node).address(), now, ClusterSecrets.DEFAULT_LIFETIME);
+                    cluster.topology(),
+                    node,
+                    Machine.of(cluster, node).address(),
+                    now,
+                    ClusterSecrets.DEFAULT_LIFETIME);
             NodeShell shell = cluster.shell(node);
             shell.write(NodeFiles.CA_FILE, next.certificatePem());
             shell.write(NodeFiles.CERTIFICATE_FILE, identity.certificatePem());

@@ -2,8 +2,10 @@ package io.nonet.scenarios.drills;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -66,13 +68,13 @@ public record CertificateExpiryScenario(Cluster cluster, Story story) implements
         premise(
                 "its certificate has expired",
                 await("a refusal", LIFETIME.plus(SOON)).pollInterval(Duration.ofSeconds(1)),
-                () -> assertThat(cluster.machine(node())
+                () -> assertThat(Machine.of(cluster, node())
                                 .exec(SOON, List.of("consul", "members"))
                                 .stderr())
                         .contains("certificate has expired"));
         operator.rotateCertificates(how, node().name());
         // Nomad may keep its connection to Consul for days. This ends it.
-        cluster.consulSystem().restart(node());
+        AgentSystem.consul(cluster).restart(node());
         return drill.runOn(node());
     }
 

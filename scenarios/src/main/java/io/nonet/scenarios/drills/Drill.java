@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
@@ -66,7 +68,7 @@ final class Drill implements ClusterStory, AutoCloseable {
     Drill(Cluster cluster, Story story) {
         this.cluster = cluster;
         this.story = story;
-        this.limit = cluster.readiness().withSlack(Polling.READY_AGAIN);
+        this.limit = Readiness.of(cluster).withSlack(Polling.READY_AGAIN);
         this.start = cluster.timeline().nanos();
         this.web = run(shipped("web"));
         premise("its instances are healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
@@ -137,7 +139,7 @@ final class Drill implements ClusterStory, AutoCloseable {
                 () -> await("a line with " + sign, Polling.READY_AGAIN)
                         .pollInterval(Duration.ofMillis(500))
                         .until(
-                                () -> cluster.machine(node)
+                                () -> Machine.of(cluster, node)
                                         .log(service, 500)
                                         .lines()
                                         .filter(pattern.asPredicate())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.client.Member;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.GossipRotation;
 import io.nonet.cluster.Service;
@@ -40,16 +41,16 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
         try (Drill drill = new Drill(cluster, story)) {
             Set<String> old = keys();
             NodeSpec away = clients().get(2);
-            GossipRotation rotation = GossipRotation.on(cluster, cluster.consulSystem());
+            GossipRotation rotation = GossipRotation.on(cluster, AgentSystem.consul(cluster));
             try (Injection killed = takeAway(away)) {
                 rotation.install();
-                cluster.shell(leader(cluster.consulSystem())).run("consul members -status=failed");
+                cluster.shell(leader(AgentSystem.consul(cluster))).run("consul members -status=failed");
                 step("start the agent again", killed::heal);
             }
             step("wait until it is a member again", await("a member", Polling.READY_AGAIN), () -> requireMember(away));
             rotation.run();
             // A restart shows which keys the agent has on its disk.
-            cluster.consulSystem().restart(away);
+            AgentSystem.consul(cluster).restart(away);
             drill.reached(GOAL, () -> requireMember(away));
             operator().rotateGossip(Agent.NOMAD);
             // A failure must quote no key.
@@ -72,7 +73,7 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
             drill.missed(
                     GOAL,
                     () -> requireMember(away),
-                    leader(cluster.consulSystem()),
+                    leader(AgentSystem.consul(cluster)),
                     Service.CONSUL,
                     "No installed keys could decrypt");
         }
@@ -91,7 +92,7 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
 
     private void requireMember(NodeSpec node) {
         assertThat(alive()).contains(node.name());
-        assertThat(cluster.consulSystem().leader(List.of(node))).isNotNull();
+        assertThat(AgentSystem.consul(cluster).leader(List.of(node))).isNotNull();
     }
 
     private List<String> alive() {

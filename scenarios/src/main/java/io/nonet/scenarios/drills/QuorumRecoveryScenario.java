@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
@@ -39,13 +40,13 @@ public record QuorumRecoveryScenario(Cluster cluster, Story story) implements Cl
     @Test
     @DisplayName("Consul's quorum is recovered by peers.json")
     void consulIsRecovered() {
-        recover(cluster.consulSystem());
+        recover(AgentSystem.consul(cluster));
     }
 
     @Test
     @DisplayName("Nomad's quorum is recovered by peers.json")
     void nomadIsRecovered() {
-        recover(cluster.nomadSystem());
+        recover(AgentSystem.nomad(cluster));
     }
 
     @Test
@@ -53,7 +54,7 @@ public record QuorumRecoveryScenario(Cluster cluster, Story story) implements Cl
     @DisplayName("mistake: peers.json has the server's name in place of its id")
     void peersJsonHasAWrongId() {
         try (Drill drill = new Drill(cluster, story)) {
-            AgentSystem consul = cluster.consulSystem();
+            AgentSystem consul = AgentSystem.consul(cluster);
             NodeSpec survivor = loseQuorum(drill, consul);
             writePeers(consul, survivor, survivor.name());
             drill.missed(
@@ -95,7 +96,7 @@ public record QuorumRecoveryScenario(Cluster cluster, Story story) implements Cl
                         WriteTraffic.readAllFrom(cluster, system.agent(), survivor))
                 .containsAllEntriesOf(old));
         for (NodeSpec lost : without(survivor, system.servers())) {
-            step("lose " + lost.name() + " for good", cluster.machine(lost)::powerOff);
+            step("lose " + lost.name() + " for good", Machine.of(cluster, lost)::powerOff);
             cluster.timeline().record(new Observation.NodeState(lost.name(), Optional.empty(), Observation.State.DOWN));
         }
         premise(survivor.name() + " knows no leader", await("no leader", SOON), () -> assertThatThrownBy(
@@ -109,9 +110,10 @@ public record QuorumRecoveryScenario(Cluster cluster, Story story) implements Cl
         String service = "/etc/service/" + system.agent().label();
         Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
         shell.asCommand(
-                "sv down " + service, () -> cluster.machine(survivor).services().stop(system.service()));
+                "sv down " + service,
+                () -> Machine.of(cluster, survivor).services().stop(system.service()));
         shell.run("echo '[{\"id\": \"%s\", \"address\": \"%s:%d\", \"non_voter\": false}]' >%s/raft/peers.json"
-                .formatted(id, cluster.machine(survivor).address(), port.number(), folder(system)));
+                .formatted(id, Machine.of(cluster, survivor).address(), port.number(), folder(system)));
         shell.run("sv up " + service);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -39,17 +40,17 @@ public record ServerReplacementScenario(Cluster cluster, Story story) implements
             List<NodeSpec> old = cluster.topology().nodes();
             Set<String> allocations = drill.web.runningIds();
             for (int round = 0; round < 3; round++) {
-                cluster.systems()
+                AgentSystem.all(cluster)
                         .forEach(system ->
                                 operator.addNode(system.agent().servers().label()));
                 awaitReady();
-                for (AgentSystem system : cluster.systems()) {
+                for (AgentSystem system : AgentSystem.all(cluster)) {
                     cluster.shell(leader(system)).run(system.agent().label() + " operator raft list-peers");
                     operator.removeNodes(system.inRollingOrder(old).get(0).name());
                 }
                 awaitReady();
             }
-            drill.reached(GOAL, () -> cluster.systems().forEach(system -> requireOnlyNewVoters(system, old)));
+            drill.reached(GOAL, () -> AgentSystem.all(cluster).forEach(system -> requireOnlyNewVoters(system, old)));
             drill.finish(Drill.Loss.NOTHING);
             check("the same tasks still run", () -> assertThat(drill.web.runningIds())
                     .isEqualTo(allocations));
@@ -61,14 +62,14 @@ public record ServerReplacementScenario(Cluster cluster, Story story) implements
     @DisplayName("mistake: old servers are switched off before the new ones have votes")
     void nobodyWaitsForTheVotes() {
         try (Drill drill = new Drill(cluster, story)) {
-            AgentSystem consul = cluster.consulSystem();
+            AgentSystem consul = AgentSystem.consul(cluster);
             List<NodeSpec> old = consul.servers();
             // No new server counts as healthy now, like one that has much data to catch up on. A long stabilization
             // time would not do: autopilot ignores it until the leader has led for that long.
             cluster.shell(leader(consul)).run("consul operator autopilot set-config -last-contact-threshold=1ns");
             for (NodeSpec server : old.subList(0, 2)) {
                 operator().withoutWaiting().addNode(Role.CONSUL_SERVER.label());
-                step("switch " + server.name() + " off at once", cluster.machine(server)::powerOff);
+                step("switch " + server.name() + " off at once", Machine.of(cluster, server)::powerOff);
                 cluster.timeline()
                         .record(new Observation.NodeState(server.name(), Optional.empty(), Observation.State.DOWN));
             }
@@ -93,7 +94,7 @@ public record ServerReplacementScenario(Cluster cluster, Story story) implements
                 .allMatch(RaftServer::voter)
                 .map(peer -> peer.address().replaceFirst(":.*", ""))
                 .containsExactlyInAnyOrderElementsOf(system.servers().stream()
-                        .map(server -> cluster.machine(server).address())
+                        .map(server -> Machine.of(cluster, server).address())
                         .toList());
     }
 }

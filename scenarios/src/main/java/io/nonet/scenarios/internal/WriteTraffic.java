@@ -18,7 +18,8 @@ import io.nonet.cluster.Cluster;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
-import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobParser;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.net.ConnectException;
@@ -66,7 +67,7 @@ public final class WriteTraffic implements AutoCloseable {
 
     /** A writer that uses the agent on a node, and waits this long for each answer. */
     public static Writer writer(Cluster cluster, Agent agent, NodeSpec node, Duration callTimeout) {
-        return writer(cluster, agent, node, callTimeout, () -> JobFile.shipped("parameterized")
+        return writer(cluster, agent, node, callTimeout, () -> JobParser.of(ShippedJobFiles.read("parameterized"))
                 .parse(cluster.nomad(node)));
     }
 

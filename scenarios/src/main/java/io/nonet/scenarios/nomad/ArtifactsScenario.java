@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.docker.SideContainer;
 import io.nonet.junit.NonetTest;
@@ -63,7 +64,7 @@ public record ArtifactsScenario(Cluster cluster, Story story) implements Cluster
     /** Why the download failed. From Nomad 1.5 on the event no longer says why, only the client's log does. */
     private String reason(Task task) {
         Allocation allocation = task.allocation();
-        String log = cluster.machine(allocation.nodeName())
+        String log = Machine.of(cluster, allocation.nodeName())
                 .log(Service.NOMAD, LINES)
                 .lines()
                 .filter(line -> line.contains(allocation.id()))

@@ -140,7 +140,7 @@ public record BatchUnderFaultScenario(Cluster cluster, Story story) implements B
     /** Waits until the client is back. It may start its old tasks again until it learns that they are lost: nomad issue 17424. */
     private void awaitReturn(String client, Set<String> lost, Marks before) {
         awaitReady();
-        Machine machine = cluster.machine(client);
+        Machine machine = Machine.of(cluster, client);
         check(
                 "no task runs on " + client + " any more",
                 Safety.within(await("no task process on " + client, SOON.plus(KILL_TIMEOUT)), () -> assertThat(

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceInstance;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.NonetTest;
@@ -71,7 +73,7 @@ public record ClientRestartScenario(Cluster cluster, Story story) implements Clu
 
     private void restartAgent(NodeSpec client, ServiceTraffic traffic) {
         // If a heartbeat is due just when the agent stops, Nomad's leader replaces its tasks after this time.
-        Duration grace = cluster.nomadSystem().timers().heartbeatGrace();
+        Duration grace = AgentSystem.nomad(cluster).timers().heartbeatGrace();
         Bound bound = new Bound(grace.toMillis() / 1e3, "s", "heartbeat_grace " + AgentTimers.seconds(grace) + " s");
         ProcessFault fault = new ProcessFault(client.name(), Service.NOMAD, Action.RESTART);
         try (var restart = inject("restart the Nomad agent of " + client.name(), fault)) {
@@ -86,7 +88,7 @@ public record ClientRestartScenario(Cluster cluster, Story story) implements Clu
 
     /** The web server's main processes on this client, without workers, whether or not Nomad knows them. */
     private List<MachineProcess> processes(NodeSpec client) {
-        return MachineProcess.matching(cluster.machine(client), "nginx: master");
+        return MachineProcess.matching(Machine.of(cluster, client), "nginx: master");
     }
 
     /** Ids of all instances in Consul, healthy or not. */

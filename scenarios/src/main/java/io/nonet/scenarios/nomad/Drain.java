@@ -8,6 +8,7 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Node.LastDrain;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.NodeState;
@@ -98,7 +99,7 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
 
     /** One process for each task on the client, even if Nomad no longer knows it: its executor, or the shim of its container. */
     private List<MachineProcess> taskProcesses() {
-        return MachineProcess.matching(cluster.machine(node), MachineProcess.EXECUTOR + "|containerd-shim");
+        return MachineProcess.matching(Machine.of(cluster, node), MachineProcess.EXECUTOR + "|containerd-shim");
     }
 
     private String id() {

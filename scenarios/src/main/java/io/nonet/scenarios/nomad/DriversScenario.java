@@ -9,12 +9,14 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
@@ -147,7 +149,7 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
     }
 
     private void awaitEnded(RunningJob job) {
-        int tasks = job.model().groups().size();
+        int tasks = SubmittedJobs.model(job).groups().size();
         step(
                 "wait until all tasks of " + job.id() + " have ended",
                 await("end of " + job.id(), START_TIMEOUT.plus(SOON)),
@@ -166,7 +168,8 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
 
     private void onEachClient(String... command) {
         for (NodeSpec client : clients()) {
-            cluster.machine(client).run(Duration.ofSeconds(30), String.join(" ", command) + " fails", List.of(command));
+            Machine.of(cluster, client)
+                    .run(Duration.ofSeconds(30), String.join(" ", command) + " fails", List.of(command));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -112,12 +113,12 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
             premise("the task's processes run on the client", () -> assertThat(processes)
                     .isNotEmpty());
             try (var traffic = workload.askFor("web")) {
-                String agent = cluster.machine(victim()).services().processId(Service.NOMAD);
+                String agent = Machine.of(cluster, victim()).services().processId(Service.NOMAD);
                 step(
                         "kill the Nomad agent of " + victim().name(),
-                        () -> cluster.machine(victim()).services().kill(Service.NOMAD));
+                        () -> Machine.of(cluster, victim()).services().kill(Service.NOMAD));
                 step("wait until another agent runs in its place", await("another agent", SOON), () -> assertThat(
-                                cluster.machine(victim()).services().processId(Service.NOMAD))
+                                Machine.of(cluster, victim()).services().processId(Service.NOMAD))
                         .isNotEmpty()
                         .isNotEqualTo(agent));
                 awaitReady();
@@ -148,7 +149,7 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
         List<String> killed = processes();
         premise("the task's processes run on the client", () -> assertThat(killed)
                 .isNotEmpty());
-        step("kill the task's processes on " + victim().name(), () -> cluster.machine(victim())
+        step("kill the task's processes on " + victim().name(), () -> Machine.of(cluster, victim())
                 .exec(Duration.ofSeconds(5), List.of("pkill", "-KILL", "nginx")));
         long start = now();
         premise("the killed processes are gone", () -> assertThat(processes()).doesNotContainAnyElementsOf(killed));
@@ -190,7 +191,7 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
 
     /** Ids of the web server's processes on the victim, whether or not Nomad knows them. */
     private List<String> processes() {
-        return MachineProcess.matching(cluster.machine(victim()), "^[^ ]*nginx").stream()
+        return MachineProcess.matching(Machine.of(cluster, victim()), "^[^ ]*nginx").stream()
                 .map(MachineProcess::id)
                 .toList();
     }

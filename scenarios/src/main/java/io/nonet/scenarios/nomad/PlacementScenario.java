@@ -7,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -38,16 +39,17 @@ public record PlacementScenario(Cluster cluster, Story story) implements Cluster
         NodeSpec late = clients().get(2);
         step("remove " + late.name() + " from the cluster", () -> {
             String id = registered(late).id();
-            cluster.machine(late).services().stop(Service.NOMAD);
+            Machine.of(cluster, late).services().stop(Service.NOMAD);
             cluster.nomad().nodes().purge(id);
         });
-        RunningJob everywhere = step("run a system job", () -> RunningJob.run(cluster, JobFile.shipped("everywhere")));
+        RunningJob everywhere =
+                step("run a system job", () -> RunningJob.run(cluster, ShippedJobFiles.read("everywhere")));
         check(
                 "the system job runs once on each client",
                 () -> awaitNodes(everywhere, clients().subList(0, 2), SOON));
         step(
                 "let " + late.name() + " join",
-                () -> cluster.machine(late).services().start(Service.NOMAD));
+                () -> Machine.of(cluster, late).services().start(Service.NOMAD));
         check(
                 "the system job runs once on each client, also on the new one",
                 () -> awaitNodes(everywhere, clients(), SOON.plus(FIRST_HEARTBEAT)));
@@ -66,7 +68,7 @@ public record PlacementScenario(Cluster cluster, Story story) implements Cluster
         });
         RunningJob pinned = step(
                 "run a job with a constraint and an affinity",
-                () -> RunningJob.run(cluster, JobFile.shipped("pinned")));
+                () -> RunningJob.run(cluster, ShippedJobFiles.read("pinned")));
         check(
                 "both groups run where the job file says",
                 () -> awaitNodes(pinned, clients().subList(1, 3), SOON));

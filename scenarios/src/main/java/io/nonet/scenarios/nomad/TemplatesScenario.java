@@ -9,8 +9,8 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
@@ -35,7 +35,7 @@ public record TemplatesScenario(Cluster cluster, Story story) implements Cluster
     void aTaskFollowsConsulsKeysBySignalAndByRestart() {
         RunningJob job = step(
                 "run a job whose Consul keys do not exist yet",
-                () -> RunningJob.run(cluster, JobFile.shipped("settings")));
+                () -> RunningJob.run(cluster, ShippedJobFiles.read("settings")));
         step("wait until its task is prepared", await("Task Setup of " + job.id(), SOON), () -> assertThat(
                         Task.of(job, GROUP).events())
                 .contains("Task Setup"));

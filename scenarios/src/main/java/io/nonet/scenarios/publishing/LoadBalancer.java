@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.docker.SideContainer;
@@ -97,15 +98,15 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
 
     private static List<MachineFile> files(Cluster cluster, LoadBalancerType type) {
         Map<String, String> values = new HashMap<>();
-        cluster.machines().forEach(machine -> values.put(machine.node().name(), machine.address()));
-        values.put("gossip-key", gossipKey(cluster.machines().get(0)));
+        Machine.all(cluster).forEach(machine -> values.put(machine.node().name(), machine.address()));
+        values.put("gossip-key", gossipKey(Machine.all(cluster).get(0)));
         List<MachineFile> files = new ArrayList<>();
         for (String file : type.files()) {
             files.add(ownerOnly(
                     file,
                     fillIn(Resources.text(LoadBalancer.class, "/publishing/" + type.label() + "/" + file), values)));
         }
-        Access access = cluster.directory().read();
+        Access access = ClusterDirectory.of(cluster).read();
         files.add(ownerOnly("ca.pem", access.caCertificatePem()));
         files.add(ownerOnly("client.pem", access.operator().certificatePem()));
         files.add(ownerOnly("client-key.pem", access.operator().privateKeyPem()));

@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -136,7 +137,7 @@ public record PublishingScenario(Cluster cluster, Story story) implements Cluste
                         .extracting(Member::status)
                         .allMatch(MemberStatus.LEFT::equals));
         check("the cluster is ready", await("readiness", SOON), () -> assertThat(
-                        cluster.readiness().problems())
+                        Readiness.of(cluster).problems())
                 .isEmpty());
     }
 }

@@ -39,7 +39,7 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
     @DisplayName("a half-upgraded Consul survives an election and a partition")
     @Tag("consul")
     void consulIsHalfUpgraded() {
-        upgradeHalf(cluster.consulSystem());
+        upgradeHalf(AgentSystem.consul(cluster));
         new LeaderElectionScenario(cluster, story).consulElectsAnotherLeaderAndLosesNothing();
         new PartitionScenario(cluster, story).consulsLeaderInABlackHole();
     }
@@ -48,7 +48,7 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
     @DisplayName("a half-upgraded Nomad survives an election, a partition and a drain")
     @Tag("nomad")
     void nomadIsHalfUpgraded() {
-        upgradeHalf(cluster.nomadSystem());
+        upgradeHalf(AgentSystem.nomad(cluster));
         new LeaderElectionScenario(cluster, story).nomadElectsAnotherLeaderAndLosesNothing();
         new PartitionScenario(cluster, story).nomadsLeaderInABlackHole();
         new NodeDrainScenario(cluster, story).aServiceMovesOneByOneAndNoRequestFails();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.BrowserCertificate;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.WebInterfaces;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -126,7 +128,7 @@ public record WebInterfacesScenario(Cluster cluster, Story story, RunFolder fold
     }
 
     private List<MachineFile> authority() {
-        return List.of(file("ca.pem", cluster.directory().read().caCertificatePem()));
+        return List.of(file("ca.pem", ClusterDirectory.of(cluster).read().caCertificatePem()));
     }
 
     /**
@@ -134,8 +136,8 @@ public record WebInterfacesScenario(Cluster cluster, Story story, RunFolder fold
      * {@code nonet ui} stays unchanged.
      */
     private List<MachineFile> certificate() {
-        BrowserCertificate certificate =
-                BrowserCertificate.of(cluster.name(), cluster.directory().read());
+        BrowserCertificate certificate = BrowserCertificate.of(
+                cluster.name(), ClusterDirectory.of(cluster).read());
         return List.of(
                 file("operator.p12.base64", Base64.getEncoder().encodeToString(certificate.file())),
                 file("password", certificate.password() + "\n"));
@@ -147,7 +149,7 @@ public record WebInterfacesScenario(Cluster cluster, Story story, RunFolder fold
 
     private WebInterfaces web() {
         return WebInterfaces.of(
-                cluster.machine(cluster.topology().consulServers().get(0)),
-                cluster.machine(cluster.topology().nomadServers().get(0)));
+                Machine.of(cluster, cluster.topology().consulServers().get(0)),
+                Machine.of(cluster, cluster.topology().nomadServers().get(0)));
     }
 }

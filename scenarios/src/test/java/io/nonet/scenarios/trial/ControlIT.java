@@ -13,10 +13,10 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
@@ -81,15 +81,18 @@ class ControlIT {
 
     @Test
     void aJobIsNotBlamedOnClientsThatCannotStartASoundOneEither(Cluster cluster) {
-        cluster.topology().nomadClients().forEach(client -> move(cluster.machine(client), NGINX, NGINX + ".away"));
+        cluster.topology().nomadClients().forEach(client -> move(Machine.of(cluster, client), NGINX, NGINX + ".away"));
         try {
-            TrialResult result =
-                    Trial.of(JobFile.shipped("web")).against(ROLLING_UPDATE).run(cluster);
+            TrialResult result = Trial.of(ShippedJobFiles.read("web"))
+                    .against(ROLLING_UPDATE)
+                    .run(cluster);
 
             assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
             assertThat(result.reason()).contains("nonet-sound-raw-exec does not start", "web does not start");
         } finally {
-            cluster.topology().nomadClients().forEach(client -> move(cluster.machine(client), NGINX + ".away", NGINX));
+            cluster.topology()
+                    .nomadClients()
+                    .forEach(client -> move(Machine.of(cluster, client), NGINX + ".away", NGINX));
         }
     }
 

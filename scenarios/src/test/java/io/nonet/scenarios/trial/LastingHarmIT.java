@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
@@ -69,7 +70,7 @@ class LastingHarmIT {
     }
 
     private static void detach(Cluster cluster, Allocation allocation) {
-        cluster.machine(allocation.nodeName())
+        Machine.of(cluster, allocation.nodeName())
                 .run(
                         Polling.SOON,
                         "cannot start a process",

@@ -8,6 +8,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.MeshNeeds;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.SoundJob;
 import java.io.IOException;
@@ -71,7 +72,7 @@ class MeshIT {
 
         TrialResult result = Trial.of(
                         mesh(needs, text -> text),
-                        JobFile.shipped("gateways"),
+                        ShippedJobFiles.read("gateways"),
                         SoundJob.of(Driver.RAW_EXEC).prepare(cluster))
                 .request("entrance GET /open")
                 .against(Disturbance.LOST_NOMAD_LEADER)
@@ -85,7 +86,8 @@ class MeshIT {
     }
 
     private static JobFile mesh(MeshNeeds needs, UnaryOperator<String> change) {
-        return new JobFile("mesh.nomad", change.apply(JobFile.shipped("mesh").hcl()))
+        return new JobFile(
+                        "mesh.nomad", change.apply(ShippedJobFiles.read("mesh").hcl()))
                 .withNeeds(JobNeeds.NONE.withMesh(needs));
     }
 }

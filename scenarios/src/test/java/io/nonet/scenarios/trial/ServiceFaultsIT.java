@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Drift;
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.FullClientDisk;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ServiceFault;
@@ -13,6 +14,7 @@ import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.ServiceCatalog;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
@@ -79,7 +81,7 @@ record ServiceFaultsIT(Cluster cluster) {
 
     private Drift drift() {
         Chaos chaos = Chaos.on(cluster);
-        return chaos.drifts(chaos.active()).get(0);
+        return FaultInjector.on(cluster).drifts(chaos.active()).get(0);
     }
 
     @Test
@@ -183,7 +185,7 @@ record ServiceFaultsIT(Cluster cluster) {
     }
 
     private List<String> onClients(String script) {
-        return Parallel.map(cluster.topology().nomadClients(), client -> cluster.machine(client)
+        return Parallel.map(cluster.topology().nomadClients(), client -> Machine.of(cluster, client)
                 .exec(Polling.SOON, List.of("sh", "-c", script))
                 .stdout());
     }

@@ -2,6 +2,7 @@ package io.nonet.scenarios.trial;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.SoundJob;
 import java.util.List;
@@ -19,8 +20,9 @@ final class Stacks {
         if (kind.equals("docker")) {
             var unused = SoundJob.of(Driver.DOCKER).prepare(cluster);
         }
-        JobFile file =
-                JobFile.shipped("stack").withVariable("name", name).withVariable("careful", String.valueOf(isCareful));
+        JobFile file = ShippedJobFiles.read("stack")
+                .withVariable("name", name)
+                .withVariable("careful", String.valueOf(isCareful));
         JobFile ofKind = kind.equals("bridge")
                 ? file.withVariable("mode", kind).withVariable("provider", "nomad")
                 : file.withVariable("driver", kind);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation;
@@ -18,6 +19,7 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.util.List;
@@ -62,7 +64,7 @@ class TrialScopeIT {
 
     @Test
     void aBatchJobThatIsLeftOutForbidsAYes(Cluster cluster) {
-        TrialResult result = Trial.of(job("web", 2).file(), JobFile.shipped("batch"))
+        TrialResult result = Trial.of(job("web", 2).file(), ShippedJobFiles.read("batch"))
                 .against(KILLED_TASK)
                 .run(cluster);
 
@@ -114,9 +116,9 @@ class TrialScopeIT {
     void aFaultThatEndsBeforeItsTimeShowsNothing(Cluster cluster) {
         TrialResult result = Trial.of(job("web", 2).file())
                 .against(Disturbance.LOST_CONSUL_AGENT)
-                .check(moment -> cluster.topology()
-                        .nomadClients()
-                        .forEach(client -> cluster.machine(client).services().start(Service.CONSUL)))
+                .check(moment -> cluster.topology().nomadClients().forEach(client -> Machine.of(cluster, client)
+                        .services()
+                        .start(Service.CONSUL)))
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
@@ -126,7 +128,7 @@ class TrialScopeIT {
     @Test
     void aCleanUpThatFailsLeavesTheVerdictAsItIs(Cluster cluster) {
         JobFile file = job("web", 2).file();
-        Machine client = cluster.machine(cluster.topology().nomadClients().get(0));
+        Machine client = Machine.of(cluster, cluster.topology().nomadClients().get(0));
         // The short timers cannot be removed while their file is a mount point.
         String timers = "/etc/nomad.d/short-timers.hcl";
         try {
@@ -145,7 +147,7 @@ class TrialScopeIT {
         } finally {
             client.exec(Polling.SOON, List.of("sh", "-c", "umount $0; rm -f $0", timers));
             client.services().restart(Service.NOMAD);
-            cluster.readiness().recover(Polling.READY_AGAIN);
+            Readiness.of(cluster).recover(Polling.READY_AGAIN);
         }
     }
 

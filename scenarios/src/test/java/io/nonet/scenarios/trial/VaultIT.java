@@ -16,6 +16,8 @@ import io.nonet.client.ApiException;
 import io.nonet.client.Json;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.jobs.internal.values.Texts;
@@ -30,6 +32,7 @@ import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.trial.internal.observe.Task;
 import java.security.GeneralSecurityException;
@@ -174,7 +177,7 @@ class VaultIT {
 
     @Test
     void comesBackFromFaultsWithItsData(Cluster cluster) {
-        String node = cluster.vault().machine().node().name();
+        String node = Machine.ofVault(cluster).node().name();
         cluster.vault().client().write("cubbyhole/kept", Map.of("a", "b"));
         for (Fault fault :
                 List.of(NetworkFault.drop(Partition.isolate(cluster.topology(), node)), new MachineFault(node))) {
@@ -186,7 +189,7 @@ class VaultIT {
         }
         cluster.vault().client().write("sys/seal", Map.of());
 
-        assertThat(cluster.readiness().problems()).anyMatch(problem -> problem.contains("sealed"));
+        assertThat(Readiness.of(cluster).problems()).anyMatch(problem -> problem.contains("sealed"));
         assertThat(Chaos.on(cluster).healAll().leftovers()).hasSize(1);
         assertThat(cluster.vault().client().read("cubbyhole/kept")).isPresent();
     }
@@ -334,6 +337,6 @@ class VaultIT {
     }
 
     private static JobFile secretive(VaultNeeds needs) {
-        return JobFile.shipped("secretive").withNeeds(JobNeeds.NONE.withVault(needs));
+        return ShippedJobFiles.read("secretive").withNeeds(JobNeeds.NONE.withVault(needs));
     }
 }

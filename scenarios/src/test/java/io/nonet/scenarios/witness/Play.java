@@ -10,9 +10,11 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.scenarios.witness.Call.Claim;
@@ -104,7 +106,7 @@ final class Play {
             cluster.nomad().jobs().remove(name);
             cluster.endDrains();
         });
-        cluster.readiness().recover(Polling.READY_AGAIN);
+        Readiness.of(cluster).recover(Polling.READY_AGAIN);
         await("the end of its processes", Polling.READY_AGAIN)
                 .until(
                         () -> onClient("touch log; tail -n 1 log | cut -d ' ' -f 1")
@@ -288,7 +290,7 @@ final class Play {
             default -> {
                 leader();
                 NodeSpec old =
-                        killedLeader.orElse(cluster.nomadSystem().servers().get(step.number() % 3));
+                        killedLeader.orElse(AgentSystem.nomad(cluster).servers().get(step.number() % 3));
                 ask(
                         Claim.AWAIT_LEADER,
                         0,
@@ -318,7 +320,7 @@ final class Play {
                                 .json()
                                 .asText(),
                         found -> !found.isEmpty());
-        NodeSpec leader = cluster.machines().stream()
+        NodeSpec leader = Machine.all(cluster).stream()
                 .filter(machine -> address.startsWith(machine.address() + ":"))
                 .findFirst()
                 .orElseThrow()
@@ -420,7 +422,7 @@ final class Play {
     private Machine client() {
         return cluster.topology().nomadClients().stream()
                 .filter(client -> !victim.equals(Optional.of(client)))
-                .map(cluster::machine)
+                .map(node -> Machine.of(cluster, node))
                 .findFirst()
                 .orElseThrow();
     }

@@ -10,8 +10,10 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobParser;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.advice.DryRunNotes;
@@ -85,9 +87,9 @@ public record DryRun(
             BiFunction<AdaptedJob, Topology, List<Finding>> suspect) {
         AdaptedJob job;
         try {
-            job = AdaptedJob.of(file, topology, one -> one.parse(machine, topology));
+            job = AdaptedJob.of(file, topology, one -> JobParser.of(one).parse(machine, topology));
         } catch (JobFileException e) {
-            return refused(file.name(), e.obstacle().changing(file::withoutSecrets));
+            return refused(file.name(), e.obstacle().changing(text -> GivenValues.hide(file, text)));
         }
         JobModel model = job.model();
         FittedCluster cluster = fit.apply(List.of(job));
@@ -98,21 +100,21 @@ public record DryRun(
         if (model.groups().stream().allMatch(group -> group.count() == 0)) {
             missing.add(Obstacle.of("Nomad would start no allocation; set a count above 0"));
         }
-        UnaryOperator<List<String>> hidden =
-                texts -> texts.stream().map(file::withoutSecrets).toList();
+        UnaryOperator<List<String>> hidden = texts ->
+                texts.stream().map(text -> GivenValues.hide(file, text)).toList();
         List<Advice> advice = WithoutRound.advice(model, Placement.scheduler(topology)).stream()
                 .map(change -> new Advice(
-                        change.stanza(), change.why(), file.withoutSecrets(change.lines()), change.location()))
+                        change.stanza(), change.why(), GivenValues.hide(file, change.lines()), change.location()))
                 .toList();
         Substitutes substitutes = job.substitutesOn(cluster.topology());
         return new DryRun(
                 file.name(),
-                Optional.of(file.withoutSecrets(job.spec().id())),
+                Optional.of(GivenValues.hide(file, job.spec().id())),
                 Optional.of(new FittedCluster(
                         cluster.topology(),
                         hidden.apply(cluster.assumed()),
-                        cluster.obstacles().changing(file::withoutSecrets))),
-                new ObstacleList(missing).changing(file::withoutSecrets),
+                        cluster.obstacles().changing(text -> GivenValues.hide(file, text)))),
+                new ObstacleList(missing).changing(text -> GivenValues.hide(file, text)),
                 substitutes,
                 hidden.apply(Stream.concat(
                                 DryRunNotes.of(job, substitutes).stream(),

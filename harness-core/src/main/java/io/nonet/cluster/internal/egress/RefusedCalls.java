@@ -50,7 +50,7 @@ public record RefusedCalls(List<String> destinations) {
 
     /** Asks the clients that answer. */
     public static RefusedCalls read(Cluster cluster) {
-        return read(cluster.topology(), cluster.machines());
+        return read(cluster.topology(), Machine.all(cluster));
     }
 
     /** Asks those of these machines that are clients, and answer. */
@@ -61,7 +61,7 @@ public record RefusedCalls(List<String> destinations) {
     /** Makes the clients forget them. */
     public static void forget(Cluster cluster) {
         String flush = "flush set %1$s refused; flush set %1$s refused_pings".formatted(Egress.TABLE);
-        var unused = onClients(cluster.topology(), cluster.machines(), List.of("nft", flush));
+        var unused = onClients(cluster.topology(), Machine.all(cluster), List.of("nft", flush));
     }
 
     private static String onClients(Topology topology, List<Machine> machines, List<String> command) {

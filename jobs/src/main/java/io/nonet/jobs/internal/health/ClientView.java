@@ -3,6 +3,7 @@ package io.nonet.jobs.internal.health;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.internal.LiveTasks;
 import io.nonet.chaos.link.LinkFault;
@@ -56,7 +57,7 @@ public final class ClientView {
     }
 
     private Optional<Machine> machine(String node) {
-        return cluster.machines().stream()
+        return Machine.all(cluster).stream()
                 .filter(machine -> machine.node().name().equals(node))
                 .findFirst();
     }
@@ -165,7 +166,7 @@ public final class ClientView {
         return !isOff(allocation)
                 && faults.stream()
                         .noneMatch(fault -> fault.footprint().breaks().contains(node + "/" + Service.NOMAD.label())
-                                || Chaos.linksOf(fault)
+                                || FaultInjector.linksOf(fault)
                                         .filter(links -> cutsOff(links, node))
                                         .isPresent());
     }

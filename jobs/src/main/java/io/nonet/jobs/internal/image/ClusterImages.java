@@ -61,7 +61,7 @@ public final class ClusterImages {
         return of(
                 cluster,
                 cluster.topology().nomadClients(Driver.DOCKER).stream()
-                        .map(cluster::machine)
+                        .map(node -> Machine.of(cluster, node))
                         .toList());
     }
 

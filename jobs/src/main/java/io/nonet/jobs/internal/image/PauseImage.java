@@ -1,6 +1,7 @@
 package io.nonet.jobs.internal.image;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Driver;
@@ -17,7 +18,7 @@ public final class PauseImage {
     /** Makes it on the clients that lack it. */
     public static void provide(Cluster cluster) {
         List<String> command = List.of("bash", "-c", Resources.text(DockerProvisioner.class, SCRIPT));
-        Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
+        Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> Machine.of(cluster, client)
                 .run(Duration.ofMinutes(2), "cannot build the pause image", command));
     }
 }

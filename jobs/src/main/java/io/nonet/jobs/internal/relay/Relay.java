@@ -101,7 +101,7 @@ public final class Relay implements Dialer, AutoCloseable {
         relay.isInCluster = address ->
                 subnet.filter(own -> own.contains(address) && !own.gateway().equals(address))
                                 .isPresent()
-                        || cluster.machines().stream()
+                        || Machine.all(cluster).stream()
                                 .anyMatch(machine -> machine.address().equals(address));
         try {
             relay.open(cluster, name);
@@ -117,7 +117,7 @@ public final class Relay implements Dialer, AutoCloseable {
     }
 
     private void open(Cluster cluster, String name) {
-        Machine machine = cluster.machine(cluster.topology().nodes().get(0));
+        Machine machine = Machine.of(cluster, cluster.topology().nodes().get(0));
         if (machine.loopback(port).isPresent()) {
             runOn(machine);
             return;
@@ -159,7 +159,7 @@ public final class Relay implements Dialer, AutoCloseable {
     /** Opens new connections through another node if the relay runs on this one, which is about to lose power. */
     public void leave(Cluster cluster, NodeSpec node) {
         if (host.equals(Optional.of(node))) {
-            cluster.machines().stream()
+            Machine.all(cluster).stream()
                     .filter(other -> !other.node().equals(node))
                     .findFirst()
                     .ifPresent(this::runOn);
@@ -168,7 +168,7 @@ public final class Relay implements Dialer, AutoCloseable {
 
     /** Starts it again if it runs on a node, which was off. */
     public void restart(Cluster cluster) {
-        host.map(cluster::machine).ifPresent(this::runOn);
+        host.map(node -> Machine.of(cluster, node)).ifPresent(this::runOn);
     }
 
     /** How often it has not answered, to whichever client. */

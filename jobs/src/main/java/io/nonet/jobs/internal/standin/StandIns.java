@@ -98,7 +98,7 @@ public final class StandIns {
     public static void install(Cluster cluster) {
         String script = Resources.text(StandIns.class, "stand-in");
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
-            Machine machine = cluster.machine(client);
+            Machine machine = Machine.of(cluster, client);
             // The image is made anew whenever the script has another time.
             if (!machine.exec(Duration.ofSeconds(30), List.of("cat", PROGRAM))
                     .stdout()

@@ -13,6 +13,7 @@ import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.fit.ClusterFit;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.topology.Topology;
@@ -111,8 +112,9 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
             for (AdaptedJob job : parsed.ofAllVersions()) {
                 List<Obstacle> asked = Privileges.askedBy(job.model());
                 if (!asked.isEmpty()) {
-                    throw new JobFileException(
-                            job.refusal(new ObstacleList(asked)).obstacle().changing(job.file()::withoutSecrets));
+                    throw new JobFileException(job.refusal(new ObstacleList(asked))
+                            .obstacle()
+                            .changing(text -> GivenValues.hide(job.file(), text)));
                 }
             }
         }

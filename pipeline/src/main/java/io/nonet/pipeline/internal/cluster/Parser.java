@@ -6,8 +6,11 @@ import io.nonet.pipeline.internal.host.Host;
 import io.nonet.scenarios.fit.ClusterFit;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobParser;
+import io.nonet.scenarios.workload.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -39,7 +42,7 @@ public final class Parser implements AutoCloseable {
      * @throws JobFileException if a file is wrong, or Nomad calls a job invalid that will run
      */
     public List<AdaptedJob> read(List<JobFile> files, Topology base, boolean withBatchJobs) {
-        return readEach(JobFile.together(files), base, withBatchJobs);
+        return readEach(SharedVariables.declare(files), base, withBatchJobs);
     }
 
     /** The same for files that know which of their variables are for others. */
@@ -62,9 +65,9 @@ public final class Parser implements AutoCloseable {
     /** The job of one file, whether it is valid or not. */
     public AdaptedJob read(JobFile file, Topology base) {
         try {
-            return AdaptedJob.of(file, base, one -> one.parse(lone.machine(), base));
+            return AdaptedJob.of(file, base, one -> JobParser.of(one).parse(lone.machine(), base));
         } catch (JobFileException e) {
-            throw new JobFileException(e.obstacle().changing(file::withoutSecrets));
+            throw new JobFileException(e.obstacle().changing(text -> GivenValues.hide(file, text)));
         }
     }
 
@@ -74,7 +77,7 @@ public final class Parser implements AutoCloseable {
     }
 
     public List<DryRun> examine(List<JobFile> files, Topology base, JobCluster cluster, Suspicions suspicions) {
-        return JobFile.together(files).stream()
+        return SharedVariables.declare(files).stream()
                 .map(file -> DryRun.of(file, lone.machine(), base, jobs -> cluster.fit(base, jobs), suspicions::of))
                 .toList();
     }
@@ -82,7 +85,7 @@ public final class Parser implements AutoCloseable {
     static String withoutSecrets(List<AdaptedJob> jobs, String text) {
         String hidden = text;
         for (AdaptedJob job : jobs) {
-            hidden = job.file().withoutSecrets(hidden);
+            hidden = GivenValues.hide(job.file(), hidden);
         }
         return hidden;
     }

@@ -26,6 +26,7 @@ import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
@@ -264,7 +265,7 @@ public final class TopologyChoice {
 
     /** A job file that knows whether its version of Nomad was chosen. */
     public JobFile mark(JobFile job) {
-        return job.withReading(job.reading().withVersionChosen(chooses(Agent.NOMAD)));
+        return JobSource.withReading(job, JobSource.reading(job).withVersionChosen(chooses(Agent.NOMAD)));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.Substitutes;
 import java.util.ArrayList;
@@ -48,8 +49,7 @@ record Inputs(List<String> asked, List<String> lacking) {
         return new Inputs(
                 asked,
                 asked.stream()
-                        .filter(one ->
-                                job.substitutes().madeUp().contains(job.file().withoutSecrets(one)))
+                        .filter(one -> job.substitutes().madeUp().contains(GivenValues.hide(job.file(), one)))
                         .toList());
     }
 

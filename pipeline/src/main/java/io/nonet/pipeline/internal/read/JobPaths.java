@@ -5,11 +5,10 @@ import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.JobSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -69,7 +68,7 @@ public final class JobPaths {
     public static JobFile read(Path file, String name) {
         try {
             JobFile read = JobFile.read(file);
-            return new JobFile(name, read.hcl(), read.path(), Map.of(), List.of(), JobNeeds.NONE);
+            return JobSource.withFiles(read, name, read.hcl(), read.path(), List.of());
         } catch (JobFileException e) {
             throw new JobFileException(Story.reason(e).replace(file.toString(), name));
         }

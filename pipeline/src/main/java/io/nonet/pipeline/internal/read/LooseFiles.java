@@ -16,6 +16,7 @@ import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.scenarios.workload.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.SoundJob;
@@ -71,7 +72,7 @@ public final class LooseFiles implements JobList {
         if (isDryRun) {
             // A variable may be for one of the files only.
             Iterator<JobFile> together =
-                    JobFile.together(List.copyOf(files.values())).iterator();
+                    SharedVariables.declare(List.copyOf(files.values())).iterator();
             files.replaceAll((path, file) -> together.next());
         }
         new RequestReader(host, frontend).requireValid(settings);

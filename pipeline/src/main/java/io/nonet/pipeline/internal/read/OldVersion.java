@@ -8,6 +8,7 @@ import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.trial.internal.git.OldFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ record OldVersion(Host host, Frontend frontend, OldFiles git) {
         return JobPaths.expand(host.folder(), List.of(path)).stream()
                 .map(file -> JobSettings.apply(settings, JobPaths.read(host.folder(), file, frontend)))
                 // What the user has built is the new version.
-                .map(file -> file.withReading(file.reading().with(OwnBuilds.NONE)))
+                .map(file -> JobSource.withReading(file, JobSource.reading(file).with(OwnBuilds.NONE)))
                 .toList();
     }
 }

@@ -17,9 +17,12 @@ import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.scenarios.workload.JobSource;
+import io.nonet.scenarios.workload.SharedVariables;
 import io.nonet.trial.internal.git.OldFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,13 +74,13 @@ public final class Regressions {
             return List.of();
         }
         Regressions search = new Regressions(repository, job.entry(), git, parser);
-        List<JobFile> files = JobFile.together(job.request().files());
+        List<JobFile> files = SharedVariables.declare(job.request().files());
         List<String> found = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             JobFile file = files.get(i);
             try {
                 search.of(job.entry().files().get(i), parser.apply(file))
-                        .forEach(words -> found.add(file.withoutSecrets(file.name() + ": " + words + ".")));
+                        .forEach(words -> found.add(GivenValues.hide(file, file.name() + ": " + words + ".")));
             } catch (JobFileException e) {
                 return List.of();
             }
@@ -136,12 +139,12 @@ public final class Regressions {
     private List<String> lostFiles(Path path, String oldText, AdaptedJob job) {
         List<String> added = new ArrayList<>(ReadFiles.of(InputFile.textOrNothing(path)));
         added.removeAll(ReadFiles.of(oldText));
-        FileScope scope = job.file().reading().scopeOf(path);
+        FileScope scope = JobSource.reading(job.file()).scopeOf(path);
         FileScope formerScope =
                 FileScope.of(changes.former(path), repository.host().folder());
         List<String> found = new ArrayList<>();
         for (String named : ReadFiles.of(job.file().hcl())) {
-            if (job.substitutes().madeUp().contains(job.file().withoutSecrets(MadeUp.file(named)))) {
+            if (job.substitutes().madeUp().contains(GivenValues.hide(job.file(), MadeUp.file(named)))) {
                 boolean wasThere =
                         formerScope.bindings(named).stream().anyMatch(one -> changes.has(one) || Files.exists(one));
                 if (wasThere
@@ -179,9 +182,12 @@ public final class Regressions {
                             .map(command -> render(command, folder, one))
                             .orElseGet(() -> JobFile.read(one)))
                     .map(one -> JobSettings.apply(
-                            settings, one.withReading(reading.in(scope.in(tree)).asOldVersion())))
+                            settings,
+                            JobSource.withReading(
+                                    one, reading.in(scope.in(tree)).asOldVersion())))
                     .toList();
-            return Optional.of(new Version(parser.apply(JobFile.together(files).get(0))));
+            return Optional.of(
+                    new Version(parser.apply(SharedVariables.declare(files).get(0))));
         } catch (JobFileException | WrongFileException | WrongSettingException | Render.FailedException e) {
             return Optional.empty();
         } catch (IOException e) {

@@ -24,9 +24,11 @@ import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.Git;
 import io.nonet.trial.internal.git.OldFiles;
@@ -170,8 +172,11 @@ public record Repository(
         List<JobFile> files = entry.files().stream()
                 .map(path -> JobSettings.apply(
                         settings,
-                        (entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path)))
-                                .withReading(readingOf(path))))
+                        JobSource.withReading(
+                                (entry.render().isPresent()
+                                        ? render(entry, path, settings)
+                                        : JobPaths.read(path, shown(path))),
+                                readingOf(path))))
                 .map(choice::mark)
                 .toList();
         TrialRequest request = request(settings, files, git)
@@ -261,7 +266,7 @@ public record Repository(
             return Render.run(command, host.folder(), shown(template));
         } catch (Render.FailedException e) {
             // The command has the environment, and so the secrets of all jobs.
-            String reason = JobSettings.apply(settings, new JobFile("", "")).withoutSecrets(Story.reason(e));
+            String reason = GivenValues.hide(JobSettings.apply(settings, new JobFile("", "")), Story.reason(e));
             throw new Refusal(
                     FindingType.RENDER_FAILED, Redaction.of(secrets.get()).apply(reason));
         }

@@ -9,6 +9,7 @@ import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.trial.internal.git.TemporaryFolder;
 import io.nonet.trial.internal.round.Phrases;
 import java.io.File;
@@ -86,8 +87,7 @@ public final class Render {
                 if (printed.hcl().strip().endsWith(UNKNOWN)) {
                     throw failed(template, "has printed no job, since Terraform could not compute a value", errors);
                 }
-                return new JobFile(
-                        printed.name(), unwrapped(printed.hcl()), printed.path(), Map.of(), List.of(), printed.needs());
+                return JobSource.withText(printed, unwrapped(printed.hcl()));
             } catch (JobFileException e) {
                 throw failed(template, "has printed no job: " + e.getMessage(), errors);
             }

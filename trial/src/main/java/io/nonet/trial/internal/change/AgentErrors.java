@@ -2,6 +2,7 @@ package io.nonet.trial.internal.change;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.topology.NodeSpec;
@@ -76,14 +77,14 @@ public final class AgentErrors {
     }
 
     private Stream<Logged> read(Instant since) {
-        return cluster.systems().stream()
+        return AgentSystem.all(cluster).stream()
                 .flatMap(system -> Parallel.map(system.agents(), node -> read(system, node, since)).stream())
                 .flatMap(List::stream);
     }
 
     private List<Logged> read(AgentSystem system, NodeSpec node, Instant since) {
         try {
-            return cluster.machine(node)
+            return Machine.of(cluster, node)
                     .log(system.service(), LINES)
                     .lines()
                     .filter(line -> !line.contains("from=" + ApiProxy.SOURCE) && !line.contains("http: request failed"))

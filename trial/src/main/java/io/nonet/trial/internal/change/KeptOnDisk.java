@@ -2,6 +2,7 @@ package io.nonet.trial.internal.change;
 
 import io.nonet.cluster.AgentRollout;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.AgentChange.Difference;
@@ -49,7 +50,7 @@ public record KeptOnDisk(Difference change, List<NodeSpec> nodes, String isUsed,
     /** Words if an agent does not follow it. */
     public Optional<String> whyIdle(Cluster cluster) {
         return nodes.stream()
-                .filter(node -> !cluster.machine(node)
+                .filter(node -> !Machine.of(cluster, node)
                         .exec(LIMIT, List.of("sh", "-c", isUsed))
                         .succeeded())
                 .findFirst()

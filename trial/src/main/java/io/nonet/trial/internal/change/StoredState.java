@@ -9,6 +9,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Json;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -186,7 +187,8 @@ public final class StoredState {
     }
 
     private void readConsul(Map<String, String> state) {
-        List<String[]> keys = cluster.machine(cluster.topology().consulServers().get(0))
+        List<String[]> keys = Machine.of(
+                        cluster, cluster.topology().consulServers().get(0))
                 .run(LIMIT, "cannot read Consul's keys", List.of("bash", "-c", KEYS))
                 .lines()
                 .map(line -> line.split(" ", 3))

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.Deployment;
+import io.nonet.cluster.Machine;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Group;
@@ -64,7 +65,7 @@ final class Canaries {
     private Stream<String> addresses(String allocation) {
         var allocations = job.running.nomad().allocations();
         return allocations.read(allocation).stream().flatMap(found -> allocations.ports(allocation).values().stream()
-                .map(port -> context.cluster.machine(found.nodeName()).address() + ":" + port));
+                .map(port -> Machine.of(context.cluster, found.nodeName()).address() + ":" + port));
     }
 
     private void note(Group group, int canaries, List<ServiceProbe> probes, long requests) {

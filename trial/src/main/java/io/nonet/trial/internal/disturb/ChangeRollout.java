@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
@@ -92,7 +94,9 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
     private void prepare(RoundContext context, ChangeSteps steps) {
         Cluster cluster = context.cluster;
         if (rehearsal.isUpgrade()) {
-            cluster.prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
+            ClusterParts.of(cluster)
+                    .provisioner()
+                    .prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
             steps.run("save a snapshot", () -> Operator.on(cluster).saveSnapshot(rehearsal.backup()));
         }
         if (rehearsal.next.topology().like().isPresent()) {
@@ -100,13 +104,13 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         }
         rehearsal.agents.aimAt(rehearsal.next);
         if (rehearsal.today.hasAcls(Agent.CONSUL)) {
-            rehearsal.agents.createTokens(cluster.consulSystem());
+            rehearsal.agents.createTokens(AgentSystem.consul(cluster));
         }
     }
 
     private Optional<String> validate(Cluster cluster) {
         Topology next = rehearsal.next.topology();
-        Machine machine = cluster.machine(cluster.topology().nomadServers().get(0));
+        Machine machine = Machine.of(cluster, cluster.topology().nomadServers().get(0));
         next.agents().stream()
                 .filter(rehearsal.change.agents()::changesVersion)
                 .forEach(agent -> machine.install(agent, next.versions().of(agent)));

@@ -2,7 +2,10 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.ClusterClients;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Operations;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.topology.Agent;
@@ -73,7 +76,7 @@ final class ChangeSteps {
                     () -> restartOnce(node, agent, areServersMixed));
         }
         if (problem.isPresent() && node.is(agent.servers())) {
-            context.cluster.askServersOtherThan(node);
+            ClusterClients.of(context.cluster).askServersOtherThan(node);
         }
         if (problem.filter(this::isUnrelated).isPresent()) {
             throw new InconclusiveException(problem.get() + ". The change does not explain that.");
@@ -99,7 +102,7 @@ final class ChangeSteps {
             var unusedIfMixed = context.waits.until(
                     "the servers have their votes",
                     TO_SETTLE,
-                    () -> context.cluster.readiness().problemsOfServers(system).stream()
+                    () -> Readiness.of(context.cluster).problemsOfServers(system).stream()
                             .findFirst());
         }
         return problem;
@@ -109,7 +112,7 @@ final class ChangeSteps {
         // With one server, each agent notices its restart.
         context.cluster.topology().nodes().forEach(context.victims::disturbs);
         try {
-            context.cluster.operations().forced(restart);
+            Operations.of(context.cluster).forced(restart);
             return Optional.empty();
         } catch (NotReadyException e) {
             return Optional.of(agent.title() + " does not come back. " + String.join("\n", e.problems()));
@@ -127,7 +130,7 @@ final class ChangeSteps {
         if (notBack.isPresent()) {
             return notBack;
         }
-        Readiness readiness = context.cluster.readiness().despiteDrains();
+        Readiness readiness = Readiness.of(context.cluster).despiteDrains();
         Supplier<Optional<String>> lostState = () -> areServersMixed ? Optional.empty() : lostState(node, agent, id);
         Optional<String> problem = context.waits.until("the cluster is ready", toComeBack(system), () -> {
             if (node.is(agent.servers())) {
@@ -150,8 +153,7 @@ final class ChangeSteps {
     /** Gossip calls a lost member again, there may be an election, and a server waits for its vote. */
     private Duration toComeBack(AgentSystem system) {
         AgentTimers timers = system.timers();
-        return context.cluster
-                .machine(system.servers().get(0))
+        return Machine.of(context.cluster, system.servers().get(0))
                 .hostSpeed()
                 .stretch(AgentTimers.RECONNECT_INTERVAL.plus(timers.election()).plus(timers.stabilization()));
     }
@@ -197,7 +199,7 @@ final class ChangeSteps {
     /** It is a step of the runbook, and not hidden help. An agent that does not come back may leave nobody to ask. */
     void makeEligible() {
         if (failure.isPresent()
-                || !context.cluster.readiness().despiteDrains().problems().isEmpty()) {
+                || !Readiness.of(context.cluster).despiteDrains().problems().isEmpty()) {
             return;
         }
         for (NodeStub client : ineligible()) {

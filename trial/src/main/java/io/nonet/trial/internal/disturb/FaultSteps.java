@@ -5,6 +5,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
@@ -148,12 +149,12 @@ public final class FaultSteps {
     /** Waits until the cluster has healed by itself. If it does not, the jobs are measured on it as it is. */
     void awaitCluster() {
         unhealed = story.await(
-                "wait until the cluster is ready", setup.jobs().timers.recovery(), () -> cluster.readiness()
+                "wait until the cluster is ready", setup.jobs().timers.recovery(), () -> Readiness.of(cluster)
                         .awaitUnaided());
         if (!unhealed.isEmpty()) {
             Notes.incident(cluster.timeline(), notHealed());
             afterwards(() -> {
-                cluster.readiness().recover(Polling.READY_AGAIN);
+                Readiness.of(cluster).recover(Polling.READY_AGAIN);
                 unhealed = List.of();
             });
         }

@@ -146,7 +146,7 @@ final class JobUpdate {
     Optional<String> lackOfRoom() {
         List<Allocation> all = job.running.allocations();
         return job.unplaced().entrySet().stream()
-                .filter(any -> all.stream().allMatch(one -> one.isEnded() || RunningJob.isMeantToRunAndDoes(one)))
+                .filter(any -> all.stream().allMatch(one -> one.isEnded() || one.isMeantToRunAndDoes()))
                 .map(unplaced -> "The update is stuck: Nomad cannot place the new version of " + unplaced.getKey()
                         + ": " + unplaced.getValue())
                 .findFirst();

@@ -25,7 +25,7 @@ final class LeaderFaults {
      * says nothing about a job.
      */
     static void moveNomadsLeaderFrom(RoundContext context, NodeSpec client) {
-        AgentSystem nomad = context.cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(context.cluster);
         if (!client.is(Role.NOMAD_SERVER)) {
             return;
         }
@@ -50,7 +50,7 @@ final class LeaderFaults {
     }
 
     static AgentSystem system(RoundContext context, Agent agent) {
-        return agent == Agent.CONSUL ? context.cluster.consulSystem() : context.cluster.nomadSystem();
+        return agent == Agent.CONSUL ? AgentSystem.consul(context.cluster) : AgentSystem.nomad(context.cluster);
     }
 
     /** Call it just before the leader is hit. Returns the wait for its successor, whose election has the vendor's timers. */

@@ -51,7 +51,7 @@ public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner
     }
 
     public Machine client() {
-        return job.running.cluster().machine(task.allocation().nodeName());
+        return Machine.of(job.running.cluster(), task.allocation().nodeName());
     }
 
     boolean hasNewEvent(EventType type) {

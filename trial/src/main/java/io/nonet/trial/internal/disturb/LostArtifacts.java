@@ -85,7 +85,7 @@ final class LostArtifacts implements DisturbanceAction {
         TrialJob job = context.jobs.of(group);
         Allocation instance = context.victims.pickInstance(group);
         List<Machine> clients = context.cluster.topology().nomadClients().stream()
-                .map(context.cluster::machine)
+                .map(node -> Machine.of(context.cluster, node))
                 .toList();
         List<String> block = new ArrayList<>(List.of("sh", "-c", BLOCK, "sh"));
         for (ArtifactServer server : servers(group)) {

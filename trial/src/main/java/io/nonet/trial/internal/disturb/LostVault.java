@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.vault.Engines;
@@ -55,7 +56,7 @@ final class LostVault implements DisturbanceAction {
                 .toList();
         context.faults.withFaults(
                 List.of(new ProcessFault(
-                        context.cluster.vault().machine().node().name(), Service.VAULT, ProcessFault.Action.KILL)),
+                        Machine.ofVault(context.cluster).node().name(), Service.VAULT, ProcessFault.Action.KILL)),
                 "Vault was killed",
                 () -> {
                     LongOutage.await(context, templates, "Vault", FOR_VAULT, ShortTimers.OF_VAULT);

@@ -22,13 +22,13 @@ record Restarts(RoundContext context, ChangeSteps steps, Rehearsal rehearsal, bo
     List<String> run() {
         List<String> leftOut = new ArrayList<>();
         if (rehearsal.needsNomadFirst()) {
-            rollOut(context.cluster.nomadSystem(), leftOut);
+            rollOut(AgentSystem.nomad(context.cluster), leftOut);
             steps.startAnew();
-            rollOut(context.cluster.consulSystem(), leftOut);
+            rollOut(AgentSystem.consul(context.cluster), leftOut);
         } else {
-            context.cluster.systems().forEach(system -> rollOut(system, leftOut));
+            AgentSystem.all(context.cluster).forEach(system -> rollOut(system, leftOut));
         }
-        for (AgentSystem system : context.cluster.systems()) {
+        for (AgentSystem system : AgentSystem.all(context.cluster)) {
             if (rehearsal.change.agents().changesVersion(system.agent())) {
                 steps.take(
                         "restart " + system.agent().title() + "'s leader, so that there is an election",

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.SealFault;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -29,7 +30,7 @@ final class SealedVault {
                 .map(Allocation::id)
                 .collect(Collectors.toSet());
         context.faults.during(
-                new SealFault(context.cluster.vault().machine().node().name()), () -> {
+                new SealFault(Machine.ofVault(context.cluster).node().name()), () -> {
                     action.run();
                     List<TrialJob> hit = context.jobs.groups().stream()
                             .filter(group -> group.usesVault() && !context.victims.spared(group))

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.junit.Story;
@@ -94,7 +95,7 @@ public final class ShortTimers implements AutoCloseable {
                     }
                   }
                 }
-                """.formatted(PORT, cluster.vault().machine().address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
+                """.formatted(PORT, Machine.ofVault(cluster).address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
         return List.of(
                 new MachineFile(SERVICE + "/nginx.conf", proxy, 0600),
                 new MachineFile(SERVICE + "/run", "#!/bin/sh\nexec nginx -p \"$PWD\" -e errors -c nginx.conf\n", 0700));
@@ -137,10 +138,10 @@ public final class ShortTimers implements AutoCloseable {
 
     private void restartAfter(Consumer<Machine> change) {
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
-            change.accept(cluster.machine(client));
+            change.accept(Machine.of(cluster, client));
             new ClientAgent(cluster, client).restartWithoutLeaving();
         });
-        cluster.readiness().recover(Polling.READY_AGAIN);
+        Readiness.of(cluster).recover(Polling.READY_AGAIN);
     }
 
     /** Restores the usual timers, also on an interrupted thread. */

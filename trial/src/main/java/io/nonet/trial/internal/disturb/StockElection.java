@@ -2,6 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.scenarios.workload.Polling;
@@ -31,7 +32,7 @@ final class StockElection {
     StockElection(RoundContext context) {
         this.context = context;
         this.cluster = context.cluster;
-        this.consul = cluster.consulSystem();
+        this.consul = AgentSystem.consul(cluster);
         context.faults.afterwards(() -> restore(consul.servers()));
         context.story.step(
                 "give Consul's servers their default timers", () -> Parallel.forEach(consul.servers(), this::slowDown));
@@ -45,12 +46,12 @@ final class StockElection {
     }
 
     private void slowDown(NodeSpec server) {
-        cluster.machine(server)
+        Machine.of(cluster, server)
                 .write(List.of(new MachineFile(FILE, "{\"performance\": {\"raft_multiplier\": 5}}", 0644)));
         try {
             cluster.consul(server).agent().reload();
         } finally {
-            cluster.machine(server).run(Polling.SOON, "cannot remove " + FILE, List.of("rm", FILE));
+            Machine.of(cluster, server).run(Polling.SOON, "cannot remove " + FILE, List.of("rm", FILE));
         }
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterClients;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.InconclusiveException;
@@ -205,7 +206,7 @@ public final class Victims {
     NodeSpec disturbs(NodeSpec node) {
         setup.disturbed().put(node.name(), cluster.timeline().nanos());
         if (node.is(Role.NOMAD_CLIENT)) {
-            cluster.askServersOtherThan(node);
+            ClusterClients.of(cluster).askServersOtherThan(node);
         }
         return node;
     }

@@ -5,6 +5,7 @@ import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,16 +37,7 @@ record JobCopies(TrialRequest request, List<AdaptedJob> jobs, Map<Integer, Strin
             }
             String text = new AdviceEditor(jobs.get(change.file()).spec(), request::withoutSecrets)
                     .merge(file.hcl(), change.advice().lines());
-            files.set(
-                    change.file(),
-                    new JobFile(
-                            file.name(),
-                            text,
-                            file.path(),
-                            file.variables(),
-                            file.variableFiles(),
-                            file.needs(),
-                            file.reading()));
+            files.set(change.file(), JobSource.withText(file, text));
         }
         return files;
     }

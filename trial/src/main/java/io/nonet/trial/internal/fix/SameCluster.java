@@ -5,6 +5,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -25,7 +26,7 @@ public record SameCluster(Cluster cluster) {
             return TrialOutcome.refused(request, e.obstacle());
         }
         List<RunningJob> jobs = parsed.jobs().stream()
-                .map(job -> new RunningJob(cluster, job.spec(), job.model()))
+                .map(job -> SubmittedJobs.of(cluster, job.spec(), job.model()))
                 .toList();
         long before = jobs.stream().mapToLong(SameCluster::lastChange).max().orElse(0);
         TrialResult result;

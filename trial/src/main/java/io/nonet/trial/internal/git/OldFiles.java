@@ -2,9 +2,11 @@ package io.nonet.trial.internal.git;
 
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,19 +75,12 @@ public final class OldFiles implements AutoCloseable {
         for (Path given : file.variableFiles()) {
             variables.add(revision.copy(given, false).orElse(given));
         }
-        return new JobFile(
-                name + ":" + path.getFileName(),
-                old.hcl(),
-                old.path(),
-                file.variables(),
-                variables,
-                file.needs(),
+        Reading reading = JobSource.reading(file);
+        return JobSource.withReading(
+                JobSource.withFiles(file, name + ":" + path.getFileName(), old.hcl(), old.path(), variables),
                 // What the user has built is the new version.
-                file.reading()
-                        .with(OwnBuilds.NONE)
-                        .in(file.reading()
-                                .scopeOf(path)
-                                .in(revision.rootOf(old.path().orElseThrow()))));
+                reading.with(OwnBuilds.NONE)
+                        .in(reading.scopeOf(path).in(revision.rootOf(old.path().orElseThrow()))));
     }
 
     @Override

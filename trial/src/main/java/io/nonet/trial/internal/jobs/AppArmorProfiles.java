@@ -10,6 +10,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class AppArmorProfiles {
      */
     public void requireNoneToBlame(TrialJobs jobs, String failure) {
         List<Machine> clients = cluster.topology().nomadClients().stream()
-                .flatMap(client -> cluster.findMachine(client).stream())
+                .flatMap(client -> Machine.find(cluster, client).stream())
                 .toList();
         List<Denial> denials;
         try {
@@ -97,9 +98,10 @@ public final class AppArmorProfiles {
             }
             // A new version replaces the allocations that have failed, and Nomad keeps their logs.
             List<RunningJob> again = failed.stream()
-                    .map(job -> RunningJob.run(
-                                    job.running.cluster(), job.running.spec().withMeta("nonet_traced", "true"))
-                            .work(job.dispatch))
+                    .map(job -> SubmittedJobs.work(
+                            RunningJob.run(
+                                    job.running.cluster(), job.running.spec().withMeta("nonet_traced", "true")),
+                            job.dispatch))
                     .toList();
             Waits.Condition ended = Waits.that(() -> again.stream()
                     .flatMap(job -> job.allocations().stream())

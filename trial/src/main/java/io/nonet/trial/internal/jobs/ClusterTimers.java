@@ -14,12 +14,12 @@ import java.util.Optional;
  */
 public record ClusterTimers(AgentTimers servers, AgentTimers clients, Optional<AgentTimers> consul) {
     static ClusterTimers of(Cluster cluster) {
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         return new ClusterTimers(
                 nomad.timers(),
                 nomad.timers(cluster.topology().nomadClients()),
                 cluster.topology().hasConsul()
-                        ? Optional.of(cluster.consulSystem().timers())
+                        ? Optional.of(AgentSystem.consul(cluster).timers())
                         : Optional.empty());
     }
 

@@ -5,6 +5,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.PlacementFailure;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.jobs.internal.health.JobVersion;
@@ -21,6 +22,7 @@ import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -72,7 +74,7 @@ public final class TrialJob {
         this.file = file.name();
         this.substitutes = planned.substitutes();
         this.dispatch = file.needs().dispatch();
-        this.running = new RunningJob(cluster, planned.spec(), planned.model());
+        this.running = SubmittedJobs.of(cluster, planned.spec(), planned.model());
         this.submitted = running;
         this.model = planned.model();
         this.uptime = Uptime.forTrial(model, cluster.timeline());
@@ -105,7 +107,7 @@ public final class TrialJob {
         List<NodeSpec> own = ClientProperties.allowing(cluster.topology(), group.block());
         AgentTimers clients = own.isEmpty() || own.equals(cluster.topology().nomadClients())
                 ? timers.clients()
-                : cluster.nomadSystem().timers(own);
+                : AgentSystem.nomad(cluster).timers(own);
         return new ClientTimes(clients.maxKillTimeout(), timers.servers().heartbeatInterval());
     }
 

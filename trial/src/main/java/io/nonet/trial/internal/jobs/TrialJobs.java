@@ -3,6 +3,7 @@ package io.nonet.trial.internal.jobs;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.jobs.internal.KeptData;
@@ -19,6 +20,7 @@ import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Reach;
@@ -388,7 +390,8 @@ public final class TrialJobs {
 
     /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
     private Optional<String> awaitEnd(TrialJob job, StartObserver observer) {
-        RunningJob work = story.step("start the work of job " + job.id(), () -> job.running.work(job.dispatch));
+        RunningJob work =
+                story.step("start the work of job " + job.id(), () -> SubmittedJobs.work(job.running, job.dispatch));
         observer.submitted(new TrialJob(job, work));
         long began = cluster.timeline().nanos();
         AtomicReference<String> lastReport = new AtomicReference<>("");
@@ -534,8 +537,9 @@ public final class TrialJobs {
     /** The same for any jobs that were submitted. */
     public static void remove(Cluster cluster, List<RunningJob> jobs) {
         jobs.forEach(job -> job.nomad().jobs().stop(job.id(), true));
-        Duration toStop =
-                cluster.nomadSystem().timers(cluster.topology().nomadClients()).maxKillTimeout();
+        Duration toStop = AgentSystem.nomad(cluster)
+                .timers(cluster.topology().nomadClients())
+                .maxKillTimeout();
         new Waits(cluster.timeline())
                 .forCluster("nothing is left of the jobs", Waits.RECOVERY.plus(toStop), Waits.that(() -> {
                     cluster.nomad().collectGarbage();

@@ -3,7 +3,9 @@ package io.nonet.trial.internal.observe;
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.topology.internal.ConsulNames;
@@ -70,7 +72,7 @@ public final class ClusterWatch implements AutoCloseable {
                 .collect(Collectors.toSet());
         this.relayFailures = relayFailures;
         this.knownFailures = relayFailures.getAsLong();
-        this.knownStalls = cluster.timeStalled();
+        this.knownStalls = Machine.totalTimeStalled(cluster);
         this.begin = now();
         this.lastTick = begin;
         this.polling = RepeatedWork.start(
@@ -98,11 +100,11 @@ public final class ClusterWatch implements AutoCloseable {
         if (sinceLast.minus(PAUSE).compareTo(LONGEST_STALL) > 0) {
             saw("this computer did not run Nonet for " + Phrases.seconds(sinceLast.minus(PAUSE)), sinceLast, false);
         }
-        Duration stalls = cluster.timeStalled();
+        Duration stalls = Machine.totalTimeStalled(cluster);
         if (stalls.compareTo(knownStalls) > 0) {
             saw(
                     "this computer's connection to the cluster was interrupted",
-                    sinceLast.plus(TO_NOTICE_A_STALL).plus(cluster.roundTrip()),
+                    sinceLast.plus(TO_NOTICE_A_STALL).plus(Machine.longestRoundTrip(cluster)),
                     false);
         }
         knownStalls = stalls;
@@ -135,7 +137,7 @@ public final class ClusterWatch implements AutoCloseable {
                             timers.consulsReport(),
                             false));
         } catch (ClientException e) {
-            boolean isExpected = cluster.systems().stream()
+            boolean isExpected = AgentSystem.all(cluster).stream()
                     .flatMap(system -> system.servers().stream())
                     .anyMatch(server -> isDisturbed.test(server.name()));
             if (!isExpected) {

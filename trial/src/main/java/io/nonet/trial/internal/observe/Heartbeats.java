@@ -25,7 +25,7 @@ public final class Heartbeats {
     public Heartbeats(Cluster cluster, Story story) {
         this.cluster = cluster;
         this.story = story;
-        this.timers = cluster.nomadSystem().timers();
+        this.timers = AgentSystem.nomad(cluster).timers();
         remember(awaitTerm());
     }
 
@@ -59,7 +59,7 @@ public final class Heartbeats {
 
     /** The current term; fails if the servers do not agree on a leader. */
     public long readTerm() {
-        AgentSystem nomad = cluster.nomadSystem();
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         return nomad.raft(nomad.leader()).term();
     }
 

@@ -4,6 +4,7 @@ import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.model.ServiceBlock;
@@ -138,7 +139,7 @@ public final class JobWatch implements AutoCloseable {
                 .filter(one -> !gone.contains(one.id()))
                 .filter(one -> !one.clientStatus().equals("pending"))
                 .filter(one -> TrialJob.isPlaced(one)
-                        || cluster.machine(one.nodeName()).isUp())
+                        || Machine.of(cluster, one.nodeName()).isUp())
                 .toList();
         Set<String> alive = new HashSet<>();
         if (!groups(group -> possible.stream().filter(group::has).count() > group.count())
@@ -166,7 +167,7 @@ public final class JobWatch implements AutoCloseable {
 
     private Set<String> aliveIfUp(NodeSpec client) {
         try {
-            return AllocationsScript.allocationsAlive(cluster.machine(client));
+            return AllocationsScript.allocationsAlive(Machine.of(cluster, client));
         } catch (MachineException e) {
             // Nothing runs on a machine that is off.
             return Set.of();

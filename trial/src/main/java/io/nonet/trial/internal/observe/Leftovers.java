@@ -2,6 +2,7 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -52,7 +53,7 @@ public final class Leftovers {
         Stream<String> processes = ended.values().stream()
                 .map(Allocation::nodeName)
                 .distinct()
-                .flatMap(client -> AllocationsScript.allocationsAlive(cluster.machine(client)).stream())
+                .flatMap(client -> AllocationsScript.allocationsAlive(Machine.of(cluster, client)).stream())
                 .flatMap(id -> Stream.ofNullable(ended.get(id)))
                 .map(allocation ->
                         "a process of " + Phrases.name(allocation) + " still runs, but its allocation has ended");

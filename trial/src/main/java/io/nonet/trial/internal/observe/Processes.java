@@ -2,6 +2,7 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.trial.internal.start.TaskProcesses;
 import java.util.HashMap;
 import java.util.List;
@@ -14,14 +15,14 @@ public final class Processes {
 
     /** Whether any is alive. */
     public static boolean run(Cluster cluster, Allocation allocation) {
-        return AllocationsScript.allocationsAlive(cluster.machine(allocation.nodeName()))
+        return AllocationsScript.allocationsAlive(Machine.of(cluster, allocation.nodeName()))
                 .contains(allocation.id());
     }
 
     /** Those of each task that has any. Processes whose task is not known are under the empty name. */
     public static Map<String, TaskProcesses> byTask(Cluster cluster, Allocation allocation) {
         Map<String, TaskProcesses> tasks = new HashMap<>();
-        AllocationsScript.run(cluster.machine(allocation.nodeName()), List.of("sockets", allocation.id()))
+        AllocationsScript.run(Machine.of(cluster, allocation.nodeName()), List.of("sockets", allocation.id()))
                 .forEach(line -> {
                     String[] fields = line.split("\t", -1);
                     List<TaskProcesses.Socket> sockets = Stream.of(fields)
@@ -47,7 +48,7 @@ public final class Processes {
 
     private static long signal(Cluster cluster, Allocation allocation, String mode, List<String> tasks) {
         return AllocationsScript.run(
-                        cluster.machine(allocation.nodeName()),
+                        Machine.of(cluster, allocation.nodeName()),
                         Stream.concat(Stream.of(mode, allocation.id()), tasks.stream())
                                 .toList())
                 .count();

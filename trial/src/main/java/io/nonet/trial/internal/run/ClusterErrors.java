@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterClients;
 import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
@@ -35,12 +36,13 @@ final class ClusterErrors {
 
     /** The watches and clients of a trial pass over failed calls. If an answer lacked fields, what they saw proves nothing. */
     void requireCompleteAnswers() {
-        cluster.incompleteAnswerSince(began).ifPresent(ClientException::throwIfIncompleteAnswer);
+        ClusterClients.of(cluster).incompleteAnswerSince(began).ifPresent(ClientException::throwIfIncompleteAnswer);
     }
 
     /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */
     Ending notTheJobsFault(Throwable e) {
-        Optional<String> incomplete = cluster.incompleteAnswerSince(began).map(Story::reason);
+        Optional<String> incomplete =
+                ClusterClients.of(cluster).incompleteAnswerSince(began).map(Story::reason);
         if (incomplete.isPresent() && !Thread.currentThread().isInterrupted()) {
             // Whatever else went wrong may follow from it.
             return new Ending(

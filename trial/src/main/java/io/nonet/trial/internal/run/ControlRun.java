@@ -2,6 +2,7 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
@@ -10,6 +11,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.topology.Release;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
@@ -62,10 +64,10 @@ public final class ControlRun {
         try {
             List<JobFile> files =
                     story.step("prepare a control, since " + versions + " was never tested with Nonet", () -> {
-                        cluster.readiness().recover(Polling.READY_AGAIN);
+                        Readiness.of(cluster).recover(Polling.READY_AGAIN);
                         stop(cluster, jobs);
                         return SoundJob.like(
-                                        jobs.stream().map(RunningJob::model).toList(), cluster.topology())
+                                        jobs.stream().map(SubmittedJobs::model).toList(), cluster.topology())
                                 .stream()
                                 .map(job -> job.prepare(cluster, failed))
                                 .toList();

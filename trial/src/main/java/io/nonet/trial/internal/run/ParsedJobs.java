@@ -9,6 +9,8 @@ import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSource;
+import io.nonet.scenarios.workload.SharedVariables;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Findings;
@@ -39,7 +41,9 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         Function<JobFile, AdaptedJob> parser = file -> story.step(
                 "read job file " + file.name(),
                 () -> AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster)));
-        return of(request, files -> JobFile.together(files).stream().map(parser).toList());
+        return of(
+                request,
+                files -> SharedVariables.declare(files).stream().map(parser).toList());
     }
 
     /** The same with any parser of files that run together. */
@@ -47,13 +51,13 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         List<AdaptedJob> jobs = parser.apply(request.files());
         request.requireCachesIn(jobs);
         List<JobFile> old = request.oldFiles().stream()
-                .map(file -> file.withReading(file.reading().asOldVersion()))
+                .map(file -> JobSource.withReading(file, JobSource.reading(file).asOldVersion()))
                 .toList();
         if (old.isEmpty()) {
             return new ParsedJobs(jobs, List.of());
         }
         // A variable may be new.
-        List<JobFile> both = JobFile.together(
+        List<JobFile> both = SharedVariables.declare(
                 Stream.concat(old.stream(), request.files().stream()).toList());
         return new ParsedJobs(jobs, OldVersions.blamed(() -> parser.apply(both.subList(0, old.size()))));
     }

@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -204,7 +206,7 @@ final class Rounds {
 
     /** A round that shows nothing is repeated if Nonet's own connection to the cluster was interrupted in it. */
     private void runAlone(Disturbance disturbance, int repeats) {
-        Duration stalled = cluster.timeStalled();
+        Duration stalled = Machine.totalTimeStalled(cluster);
         List<Ending> inVain = new ArrayList<>();
         Optional<Played> played = prepare(List.of(disturbance), inVain::add)
                 .filter(round -> !skipsForLackOfDependencies(disturbance))
@@ -213,7 +215,9 @@ final class Rounds {
                 .map(Ending::reason)
                 .findFirst()
                 .or(() -> played.map(Played::verdicts).flatMap(ResultLog::reasonToRepeat));
-        if (spoilt.isPresent() && repeats > 0 && cluster.timeStalled().compareTo(stalled) > 0) {
+        if (spoilt.isPresent()
+                && repeats > 0
+                && Machine.totalTimeStalled(cluster).compareTo(stalled) > 0) {
             log.keepAttempt(disturbance, spoilt.get());
             String why = "since this computer's connection to the cluster was interrupted";
             story.step("repeat " + disturbance.label() + ", " + why, () -> {});
@@ -386,7 +390,7 @@ final class Rounds {
     }
 
     private void restart() {
-        story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
+        story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> Readiness.of(cluster)
                 .recover(Polling.READY_AGAIN));
         if (jobs.areBatchJobs()) {
             return;

@@ -10,6 +10,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
@@ -195,7 +196,7 @@ public record SoundJob(
         String ofDocker = "image = \"" + IMAGE + "\"" + (inBridge ? "" : "\nports = [\"http\"]");
         return new JobFile(
                 name() + ".nomad",
-                JobFile.shipped("sound")
+                ShippedJobFiles.read("sound")
                         .hcl()
                         .replace("@name", name())
                         .replace("@datacenter", String.join("\", \"", topology.datacenters()))

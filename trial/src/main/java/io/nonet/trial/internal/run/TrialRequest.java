@@ -9,6 +9,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
@@ -138,7 +139,7 @@ public record TrialRequest(
     public String withoutSecrets(String text) {
         String hidden = Redaction.of(secrets.get()).apply(text);
         for (JobFile file : files) {
-            hidden = file.withoutSecrets(hidden);
+            hidden = GivenValues.hide(file, hidden);
         }
         return hidden;
     }

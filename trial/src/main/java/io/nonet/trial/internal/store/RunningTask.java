@@ -75,7 +75,7 @@ public final class RunningTask {
      * @throws MachineException if the client is off, or cannot tell
      */
     public static List<RunningTask> of(Cluster cluster, GroupBlock group, Allocation allocation) {
-        Machine client = cluster.machine(allocation.nodeName());
+        Machine client = Machine.of(cluster, allocation.nodeName());
         return of(group.tasks(), allocation.id(), arguments -> TaskProcesses.ask(client, arguments));
     }
 

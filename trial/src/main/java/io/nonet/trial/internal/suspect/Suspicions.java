@@ -13,6 +13,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.advice.ServiceAdvice;
@@ -89,7 +90,7 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
                 .map(finding -> new Finding(
                         finding.id(),
                         finding.kind(),
-                        job.file().withoutSecrets(finding.text()),
+                        GivenValues.hide(job.file(), finding.text()),
                         finding.duration(),
                         finding.call(),
                         finding.location()))

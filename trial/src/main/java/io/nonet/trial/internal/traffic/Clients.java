@@ -3,6 +3,7 @@ package io.nonet.trial.internal.traffic;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
@@ -160,7 +161,8 @@ public final class Clients implements AutoCloseable {
 
     /** The part of a request's time that is the way to a distant cluster: to connect, for TLS, and to ask. */
     private Duration travel(ServiceProbe probe) {
-        return cluster.roundTrip().multipliedBy(2L + (probe.call().tls() ? 1 : 0) + (probe.hasSidecar() ? 1 : 0));
+        return Machine.longestRoundTrip(cluster)
+                .multipliedBy(2L + (probe.call().tls() ? 1 : 0) + (probe.hasSidecar() ? 1 : 0));
     }
 
     /** The factor by which more clients make up for the requests that each does not send while it waits for a distant cluster. */
@@ -204,7 +206,7 @@ public final class Clients implements AutoCloseable {
                 sent.stream().filter(probe -> !probe.isRequest()).toList();
         // MySQL blocks a host after a hundred connections without a login.
         connections.forEach(this::stop);
-        stores.find(sent, timeout.plus(cluster.roundTrip().multipliedBy(TRIPS_OF_A_WRITE)));
+        stores.find(sent, timeout.plus(Machine.longestRoundTrip(cluster).multipliedBy(TRIPS_OF_A_WRITE)));
         connections.stream().filter(probe -> !stores.found.containsKey(probe)).forEach(this::resume);
         stores.refused.forEach((probe, why) -> Notes.incident(
                 cluster.timeline(),

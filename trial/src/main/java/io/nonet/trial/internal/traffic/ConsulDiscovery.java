@@ -4,6 +4,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.scenarios.workload.Instances;
@@ -60,7 +61,8 @@ final class ConsulDiscovery implements Discovery {
         try {
             var own = cluster.consul(cluster.topology()
                             .node(ConsulNames.nodeOf(instance.node().name())))
-                    .withCallTimeout(AGENT_TIMEOUT.plus(cluster.roundTrip().multipliedBy(2)))
+                    .withCallTimeout(
+                            AGENT_TIMEOUT.plus(Machine.longestRoundTrip(cluster).multipliedBy(2)))
                     .services();
             String id = instance.service().id();
             // Checks first: they are removed with their service.

@@ -9,6 +9,8 @@ import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.nomad.Namespaces;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.Machine;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.docker.SideContainer;
 import io.nonet.jobs.internal.values.Hidden;
@@ -61,7 +63,7 @@ public final class Edge implements AutoCloseable {
         this.entryPoints = Stream.concat(Stream.of("nonet"), named("entrypoints"))
                 .distinct()
                 .toList();
-        Access access = cluster.directory().read();
+        Access access = ClusterDirectory.of(cluster).read();
         List<MachineFile> files = new ArrayList<>(List.of(
                 file("ca.pem", access.caCertificatePem()),
                 file("client.pem", access.operator().certificatePem()),
@@ -277,7 +279,8 @@ public final class Edge implements AutoCloseable {
             cluster.topology()
                     .nodes(agent.servers())
                     .forEach(server -> text.append("  server %s %s:%d\n"
-                            .formatted(server.name(), cluster.machine(server).address(), port(agent))));
+                            .formatted(
+                                    server.name(), Machine.of(cluster, server).address(), port(agent))));
         }
         return text.toString();
     }

@@ -175,7 +175,7 @@ public final class Mesh {
         if (caller.isEmpty()) {
             return Optional.of(what + "no instance runs");
         }
-        Machine machine = cluster.machine(caller.get().nodeName());
+        Machine machine = Machine.of(cluster, caller.get().nodeName());
         boolean inBridge = upstream.group().block().isInBridge();
         ExecResult result = machine.exec(
                 Polling.SOON,

@@ -46,7 +46,7 @@ final class Targets {
         this.jobs = jobs;
         this.disturbed = disturbed;
         this.closers = closers;
-        this.nodeAddresses = cluster.machines().stream().map(Machine::address).collect(Collectors.toSet());
+        this.nodeAddresses = Machine.all(cluster).stream().map(Machine::address).collect(Collectors.toSet());
     }
 
     /** The instances that get a probe, whenever it is asked. */

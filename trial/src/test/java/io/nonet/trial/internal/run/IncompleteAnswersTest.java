@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.client.UnexpectedAnswerException;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterClients;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Readiness;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
@@ -60,11 +64,11 @@ class IncompleteAnswersTest {
 
     @Test
     void endsTheWaitForReadiness() {
-        String leader = cluster.machines().get(0).address();
+        String leader = Machine.all(cluster).get(0).address();
         agents.answers("/v1/status/leader", "\"" + leader + ":1\"")
                 .answers("/v1/operator/autopilot/health", "{\"Healthy\": true, \"Servers\": []}");
 
-        assertNames("Nomad 1.6.3 without the field FailureTolerance,", () -> cluster.readiness()
+        assertNames("Nomad 1.6.3 without the field FailureTolerance,", () -> Readiness.of(cluster)
                 .await(LIMIT));
     }
 
@@ -72,7 +76,7 @@ class IncompleteAnswersTest {
     void endsARecovery() {
         agents.answers("/v1/agent/members", "[{\"Name\": \"consul-0\"}]");
 
-        assertNames("Consul 1.14.3 without the field Status,", () -> cluster.readiness()
+        assertNames("Consul 1.14.3 without the field Status,", () -> Readiness.of(cluster)
                 .recover(LIMIT));
     }
 
@@ -80,7 +84,7 @@ class IncompleteAnswersTest {
     void anAgentThatGivesItCountsAsAnswering() {
         agents.answers("/v1/agent/self", "{}");
 
-        assertThat(cluster.nomadSystem()
+        assertThat(AgentSystem.nomad(cluster)
                         .answers(cluster.topology().nomadServers().get(0)))
                 .isTrue();
     }
@@ -90,8 +94,10 @@ class IncompleteAnswersTest {
         assertNames(NO_NAME, this::hasNamespaces);
         assertNames(NO_NAME, this::hasNamespaces);
 
-        assertThat(cluster.incompleteAnswerSince(0)).isPresent();
-        assertThat(cluster.incompleteAnswerSince(cluster.timeline().nanos())).isEmpty();
+        assertThat(ClusterClients.of(cluster).incompleteAnswerSince(0)).isPresent();
+        assertThat(ClusterClients.of(cluster)
+                        .incompleteAnswerSince(cluster.timeline().nanos()))
+                .isEmpty();
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .filteredOn(Step::isWarning)
                 .singleElement()

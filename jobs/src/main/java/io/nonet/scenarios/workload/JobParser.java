@@ -1,0 +1,165 @@
+package io.nonet.scenarios.workload;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.ApiException;
+import io.nonet.client.Json;
+import io.nonet.client.nomad.JobPlan;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.Machine;
+import io.nonet.junit.Story;
+import io.nonet.observe.FileErrors;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Has Nomad parse and plan a {@link JobFile}, and explains why it refuses one. */
+public final class JobParser {
+    /** Nomad's name for job files that it gets over its API. */
+    private static final String NAME_AT_NOMAD = "input.hcl";
+
+    private final JobFile file;
+
+    private JobParser(JobFile file) {
+        this.file = file;
+    }
+
+    public static JobParser of(JobFile file) {
+        return new JobParser(file);
+    }
+
+    JobSpec parse(Cluster cluster) {
+        cluster.timeline().keepSecret(GivenValues.toHide(file));
+        Topology topology = cluster.topology();
+        boolean isTextAlone = file.path().isEmpty()
+                && file.variables().isEmpty()
+                && file.variableFiles().isEmpty()
+                && !JobSource.reading(file).isHcl1()
+                && !isJobInJson();
+        return isTextAlone
+                ? explained(topology, () -> parse(cluster.nomad()))
+                : parse(serverThatIsUp(cluster), topology);
+    }
+
+    private static Machine serverThatIsUp(Cluster cluster) {
+        List<NodeSpec> servers = cluster.topology().nomadServers();
+        return ClusterDirectory.of(cluster).activeFaults().isEmpty()
+                ? Machine.of(cluster, servers.get(0))
+                : servers.stream()
+                        .map(node -> Machine.of(cluster, node))
+                        .filter(Machine::isUp)
+                        .findFirst()
+                        .orElseGet(() -> Machine.of(cluster, servers.get(0)));
+    }
+
+    /**
+     * As {@link JobFile#parse}, but without a cluster.
+     *
+     * @param machine any that has the version of Nomad of the topology's servers
+     */
+    public JobSpec parse(Machine machine, Topology topology) {
+        return explained(topology, () -> parseOn(machine));
+    }
+
+    private JobSpec explained(Topology topology, Supplier<JobSpec> parser) {
+        ParserLimits.requireDepth(file.name(), file.hcl());
+        JobSpec spec;
+        try {
+            spec = parser.get();
+        } catch (JobFileException e) {
+            throw TemplateSigns.ofRefused(file, Story.reason(e))
+                    .map(template -> new JobFileException(template, e))
+                    .orElseGet(() -> new NeededVersion(file.name(), topology).explain(e, file.hcl()))
+                    .without(GivenValues.redaction(file));
+        }
+        TemplateSigns.ofParsed(file, spec).ifPresent(template -> {
+            throw new JobFileException(template.changing(text -> GivenValues.hide(file, text)));
+        });
+        return spec;
+    }
+
+    private JobSpec parseOn(Machine machine) {
+        try {
+            ObjectNode json =
+                    Json.parse(isJobInJson() ? file.hcl() : NomadCommand.output(machine, file), ObjectNode.class);
+            JsonNode job = json != null && json.has("Job") ? json.get("Job") : json;
+            if (job instanceof ObjectNode found && !found.path("ID").asText("").isEmpty()) {
+                return new JobSpec(found);
+            }
+            throw new JobFileException(file.name() + ": expected a job with a name, found one without");
+        } catch (JsonProcessingException e) {
+            throw new JobFileException(file.name() + ": nomad job run -output printed no valid JSON", e);
+        }
+    }
+
+    /**
+     * Has Nomad parse the text alone, without variables and functions that read files.
+     *
+     * @throws JobFileException if the file is wrong, with Nomad's message and the line
+     */
+    public JobSpec parse(NomadClient nomad) {
+        try {
+            return callNomad(() -> nomad.jobs().parse(file.hcl(), false));
+        } catch (IllegalArgumentException e) {
+            throw new JobFileException(file.name() + ": expected a job with a name, found one without", e);
+        }
+    }
+
+    /**
+     * Has Nomad plan the job from the file.
+     *
+     * @throws JobFileException if Nomad refuses the job, with its message
+     * @throws io.nonet.client.ClientException if Nomad does not answer, or cannot plan now
+     */
+    JobPlan plan(NomadClient nomad, JobSpec spec) {
+        return callNomad(() -> nomad.inNamespace(spec.namespace()).jobs().plan(spec));
+    }
+
+    /** The environment variables {@code NOMAD_VAR_…}; they apply only to a file that was read. */
+    Map<String, String> environment() {
+        Map<String, String> found = new HashMap<>(System.getenv());
+        found.keySet().removeIf(variable -> file.path().isEmpty() || !variable.startsWith("NOMAD_VAR_"));
+        return found;
+    }
+
+    private <T> T callNomad(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (ApiException e) {
+            throw e.isRefused() ? new JobFileException(withFileName(e), e) : e;
+        }
+    }
+
+    private String withFileName(ApiException e) {
+        String message = e.body().strip();
+        return message.contains(NAME_AT_NOMAD)
+                ? message.replace(NAME_AT_NOMAD, file.name())
+                : file.name() + ": " + message;
+    }
+
+    /** Whether the file is a job in JSON. Nomad also takes HCL in JSON syntax, which has {@code job} in small letters. */
+    boolean isJobInJson() {
+        // Templates may begin with a brace, too.
+        if (!file.hcl().stripLeading().matches("(?s)\\{(?![{%#]).*")) {
+            return false;
+        }
+        try {
+            ObjectNode json = Json.parse(file.hcl(), ObjectNode.class);
+            return json != null && (json.has("Job") || json.has("ID"));
+        } catch (JsonProcessingException e) {
+            throw new JobFileException(
+                    file.name() + ": expected a job in JSON, found a syntax error"
+                            + (e.getLocation() == null
+                                    ? ""
+                                    : " at line " + e.getLocation().getLineNr()) + ": " + FileErrors.reason(e),
+                    e);
+        }
+    }
+}
