@@ -43,7 +43,15 @@ final class RecordingBench {
         try (RunFile file = RunFile.create(path)) {
             timeline.addListener(file);
             timeline.record(new RunStarted(
-                    "bench", "bench", clock.instant(), Optional.empty(), List.of(), Map.of(), Map.of(), "bench"));
+                    "bench",
+                    "bench",
+                    clock.instant(),
+                    Optional.empty(),
+                    List.of(),
+                    Map.of(),
+                    Map.of(),
+                    "bench",
+                    Optional.empty()));
             List<Thread> threads = IntStream.range(0, clients)
                     .mapToObj(client -> "register via consul-" + client)
                     .map(name -> new Thread(() -> record(timeline, name, REQUESTS / clients)))

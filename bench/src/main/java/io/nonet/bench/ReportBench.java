@@ -141,7 +141,8 @@ final class ReportBench {
                 nodes,
                 Map.of("consul", "1.14.3"),
                 Map.of("nonet/machine", "sha256:5f0c"),
-                "./nonet scenario run ten-minutes --seed 1");
+                "./nonet scenario run ten-minutes --seed 1",
+                Optional.empty());
     }
 
     /** Of 100: 48 requests, 40 log lines, 12 of other kinds. */
@@ -157,6 +158,7 @@ final class ReportBench {
                         STAGES.get(at % KINDS - 2),
                         Optional.of("state T of its processes"),
                         Optional.of(Fault.Affected.ofNode(node(at / KINDS), Optional.of("consul"))),
+                        Optional.empty(),
                         Optional.empty());
             case 6, 7, 8, 9 ->
                 new NodeState(node, Optional.of("consul"), at % 2 == 0 ? NodeState.State.DOWN : NodeState.State.UP);

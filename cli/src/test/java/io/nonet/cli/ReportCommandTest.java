@@ -270,7 +270,8 @@ class ReportCommandTest {
                             List.of(),
                             Map.of(),
                             Map.of(),
-                            "./nonet scenario run x")));
+                            "./nonet scenario run x",
+                            Optional.empty())));
             file.seen(
                     new TimedObservation<>(BEGUN, 1, new Measurement("election-time", seconds, "s", Optional.empty())));
             file.seen(new TimedObservation<>(BEGUN, 2, new RunFinished(Verdict.PASSED, "every check held")));

@@ -67,18 +67,6 @@ public sealed interface Observation {
             requireNonNull(displayName, "displayName");
         }
 
-        public RunStarted(
-                String runId,
-                String name,
-                Instant startedAt,
-                Optional<Long> seed,
-                List<Node> nodes,
-                Map<String, String> versions,
-                Map<String, String> images,
-                String command) {
-            this(runId, name, startedAt, seed, nodes, versions, images, command, Optional.empty());
-        }
-
         /**
          * A node of the topology.
          *
@@ -116,14 +104,6 @@ public sealed interface Observation {
             requireNonNull(region, "region");
             requireNonNull(like, "like");
             differences = List.copyOf(differences);
-        }
-
-        public Placed(String where, List<String> lacks, Optional<String> region) {
-            this(where, lacks, region, Optional.empty(), List.of());
-        }
-
-        public Placed(String where, List<String> lacks) {
-            this(where, lacks, Optional.empty());
         }
     }
 
@@ -665,29 +645,6 @@ public sealed interface Observation {
             requireNonNull(details, "details");
         }
 
-        public JobTried(
-                String disturbance,
-                Verdict verdict,
-                String reason,
-                Optional<Integer> requests,
-                Optional<Integer> failedRequests,
-                Optional<Duration> longestSilence,
-                Optional<Duration> backAfter,
-                List<String> leftOver,
-                List<Advice> advice) {
-            this(
-                    disturbance,
-                    verdict,
-                    reason,
-                    requests,
-                    failedRequests,
-                    longestSilence,
-                    backAfter,
-                    leftOver,
-                    advice,
-                    Optional.empty());
-        }
-
         /** What was found; none in runs of earlier releases. */
         public List<Finding> findings() {
             return details.map(Details::findings).orElse(List.of());
@@ -740,18 +697,7 @@ public sealed interface Observation {
                     List<String> notChecked,
                     List<Finding> findings,
                     List<Single> singles) {
-                this(job, file, asked, notChecked, findings, singles, Optional.empty());
-            }
-
-            public Details(
-                    String job,
-                    String file,
-                    List<String> asked,
-                    List<String> notChecked,
-                    List<Finding> findings,
-                    List<Single> singles,
-                    Optional<Conditions> conditions) {
-                this(job, file, asked, notChecked, findings, singles, conditions, List.of());
+                this(job, file, asked, notChecked, findings, singles, Optional.empty(), List.of());
             }
 
             public Details(
@@ -835,23 +781,9 @@ public sealed interface Observation {
                 Optional<Call> call,
                 Optional<Location> location,
                 Optional<Subject> subject) {
-            public Finding(
-                    String id,
-                    String kind,
-                    String text,
-                    Optional<Duration> duration,
-                    Optional<Call> call,
-                    Optional<Location> location) {
-                this(id, kind, text, duration, call, location, Optional.empty());
-            }
-
-            public Finding(String id, String kind, String text, Optional<Duration> duration, Optional<Call> call) {
-                this(id, kind, text, duration, call, Optional.empty());
-            }
-
             /** One that is about no call. */
             public Finding(String id, String kind, String text, Optional<Duration> duration) {
-                this(id, kind, text, duration, Optional.empty());
+                this(id, kind, text, duration, Optional.empty(), Optional.empty(), Optional.empty());
             }
 
             /** The kind of a reason why the job did not survive. */
@@ -927,14 +859,6 @@ public sealed interface Observation {
             public Advice {
                 requireNonNull(location, "location");
                 requireNonNull(edit, "edit");
-            }
-
-            public Advice(String stanza, String why, String lines, Optional<Location> location) {
-                this(stanza, why, lines, location, Optional.empty());
-            }
-
-            public Advice(String stanza, String why, String lines) {
-                this(stanza, why, lines, Optional.empty());
             }
 
             /** The name of the group that it changes; empty if it changes the job's own blocks, or that is not known. */
@@ -1024,21 +948,6 @@ public sealed interface Observation {
             requireNonNull(affected, "affected");
             requireNonNull(endedEarly, "endedEarly");
             requireNonNull(definition, "definition");
-        }
-
-        public Fault(
-                String id,
-                String kind,
-                List<String> targets,
-                FaultStage stage,
-                Optional<String> detail,
-                Optional<Affected> affected,
-                Optional<Boolean> endedEarly) {
-            this(id, kind, targets, stage, detail, affected, endedEarly, Optional.empty());
-        }
-
-        public Fault(String id, String kind, List<String> targets, FaultStage stage, Optional<String> detail) {
-            this(id, kind, targets, stage, detail, Optional.empty(), Optional.empty());
         }
 
         /**

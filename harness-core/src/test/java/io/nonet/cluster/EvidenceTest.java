@@ -149,7 +149,15 @@ class EvidenceTest {
     }
 
     private static Fault fault(String id, FaultStage stage) {
-        return new Fault(id, "any", List.of("consul-0"), stage, Optional.empty(), Optional.empty(), Optional.empty());
+        return new Fault(
+                id,
+                "any",
+                List.of("consul-0"),
+                stage,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private String add(String job, String status, String task) {

@@ -49,7 +49,7 @@ final class Samples {
 
     static final List<Observation> ALL = List.of(
             STARTED,
-            new RunStarted("id", "name", TIME, Optional.empty(), List.of(), Map.of(), Map.of(), ""),
+            new RunStarted("id", "name", TIME, Optional.empty(), List.of(), Map.of(), Map.of(), "", Optional.empty()),
             new RunFinished(Verdict.PASSED, "3 checks held"),
             Step.started("kill the leader"),
             Step.finished("kill the leader", Duration.ofNanos(2_000_000_001)),
@@ -61,8 +61,8 @@ final class Samples {
             new LeaderChanged(ClusterSystem.NOMAD, Optional.empty(), Optional.empty(), Optional.empty()),
             new MembersChanged(
                     ClusterSystem.CONSUL, Map.of("consul-1", "failed", "consul-0", "alive"), Optional.of("consul-0")),
-            new Placed("digitalocean", List.of("sidecar containers")),
-            new Placed("docker", List.of()),
+            new Placed("digitalocean", List.of("sidecar containers"), Optional.empty(), Optional.empty(), List.of()),
+            new Placed("docker", List.of(), Optional.empty(), Optional.empty(), List.of()),
             new Placed(
                     "docker",
                     List.of(),
@@ -101,7 +101,8 @@ final class Samples {
                     Optional.of(Duration.ofMillis(20)),
                     Optional.empty(),
                     List.of(),
-                    List.of(new JobTried.Advice("update", "why", "update {}"))),
+                    List.of(new JobTried.Advice("update", "why", "update {}", Optional.empty(), Optional.empty())),
+                    Optional.empty()),
             new Observation.TestEnded("pays()", false, Optional.of("ShopTest.java:18"), "java.lang.AssertionError"),
             new Observation.CommandStarted(List.of("kill", "leader:consul")),
             new Observation.CommandCalled(
@@ -120,8 +121,23 @@ final class Samples {
             new Observation.NodesNamed("leader:consul", List.of("consul-1")),
             new Observation.RoundRecorded("killed-task", Map.of("jobs", List.of(Map.of("file", "web.nomad")))),
             new Fault(
-                    "cut-1", "partition", List.of("consul-0>consul-1:8300"), FaultStage.HEAL_PROVED, Optional.empty()),
-            new Fault("kill-1", "kill", List.of("consul-0/consul"), FaultStage.PROVED, Optional.of("no process")),
+                    "cut-1",
+                    "partition",
+                    List.of("consul-0>consul-1:8300"),
+                    FaultStage.HEAL_PROVED,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()),
+            new Fault(
+                    "kill-1",
+                    "kill",
+                    List.of("consul-0/consul"),
+                    FaultStage.PROVED,
+                    Optional.of("no process"),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()),
             new Observation.AgentLog("consul-0", "consul", List.of("==> Starting", "2026-03-01T12:00:00.010Z")),
             new LogLine("consul-0", "consul", "\u001b[31m\"quoted\" </script>\n\t\u0000 ü 😀 \u2028\\"),
             new Unknown("from-the-future", futureFields()));

@@ -87,12 +87,12 @@ class TimelineTest {
     @Test
     void filtersByContent() {
         var leader = new LeaderChanged(ClusterSystem.NOMAD, Optional.empty(), Optional.empty(), Optional.empty());
-        var injected = new Fault("f1", "kill", List.of(), FaultStage.INJECTED, Optional.empty());
+        var injected = new Fault("f1", "kill", List.of(), FaultStage.INJECTED, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         var failed = Check.of("a leader is there", false, "one", "none");
         for (Observation each : List.of(
                 leader,
                 injected,
-                new Fault("f2", "kill", List.of(), FaultStage.INJECTED, Optional.empty()),
+                new Fault("f2", "kill", List.of(), FaultStage.INJECTED, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
                 failed,
                 Check.of("all is well", true, "yes", "yes"))) {
             timeline.record(each);

@@ -3,7 +3,6 @@ package io.nonet.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.FaultStage;
-import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
 import java.io.IOException;
@@ -37,7 +36,10 @@ class RunIndexTest {
     void countsAllFaultsOfAPassedRunAndNamesUnconfirmedOnes() throws IOException {
         TestingRun run = new TestingRun("many");
         for (int i = 1; i <= 400; i++) {
-            run.at(1, new Fault("f" + i + " kill", "kill", List.of("consul-0"), FaultStage.INJECTED, Optional.empty()));
+            run.at(
+                    1,
+                    TestingRun.fault(
+                            "f" + i + " kill", "kill", List.of("consul-0"), FaultStage.INJECTED, Optional.empty()));
         }
         Path file = run.at(2, new RunFinished(Verdict.PASSED, "every check held"))
                 .write(Files.createDirectories(folder.resolve("many")));

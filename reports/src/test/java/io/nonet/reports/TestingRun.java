@@ -67,7 +67,8 @@ public final class TestingRun {
                         new RunStarted.Node("nomad-server-0", "nomad-server")),
                 Map.of("consul", "1.14.3"),
                 Map.of("nonet/machine", "sha256:5f0c"),
-                "./nonet scenario run partition --seed 42"));
+                "./nonet scenario run partition --seed 42",
+                Optional.empty()));
     }
 
     public TestingRun(RunStarted started) {
@@ -110,8 +111,8 @@ public final class TestingRun {
                 .at(1, new NodeRegistered(text, text, true, true))
                 .at(1, new AllocationChanged(text, text, text, text, text, text, maybe))
                 .at(1, new DeploymentChanged(text, text, 1, text, text))
-                .at(1, new Fault(text, text, List.of(text), FaultStage.INJECTED, maybe))
-                .at(2, new Fault(text, text, List.of(text), FaultStage.PROVED, maybe))
+                .at(1, fault(text, text, List.of(text), FaultStage.INJECTED, maybe))
+                .at(2, fault(text, text, List.of(text), FaultStage.PROVED, maybe))
                 .at(2, Step.failed(text, Duration.ofSeconds(1), text))
                 .at(2, Check.of(text, false, text, text))
                 .at(2, new Check(text + 2, true, maybe, maybe, Optional.of(new Bound(1, text, text))))
@@ -168,5 +169,10 @@ public final class TestingRun {
                     .forEach(run::seen);
         }
         return file;
+    }
+
+    /** A fault that names its targets only as text, as the runs of earlier releases do. */
+    public static Fault fault(String id, String kind, List<String> targets, FaultStage stage, Optional<String> detail) {
+        return new Fault(id, kind, targets, stage, detail, Optional.empty(), Optional.empty(), Optional.empty());
     }
 }

@@ -132,7 +132,15 @@ class HistoryPageIT {
         AtomicLong now = new AtomicLong();
         Timeline timeline = new Timeline(Clock.fixed(Instant.parse("2030-01-01T00:00:00Z"), ZoneOffset.UTC), now::get);
         timeline.record(new RunStarted(
-                "id", "registers", timeline.instant(), Optional.empty(), List.of(), Map.of(), Map.of(), "./nonet"));
+                "id",
+                "registers",
+                timeline.instant(),
+                Optional.empty(),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                "./nonet",
+                Optional.empty()));
         for (int round = 0; round < ROUNDS; round++) {
             long start = round * ROUND;
             now.set(start + ROUND - 1);

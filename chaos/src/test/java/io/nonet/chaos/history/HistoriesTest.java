@@ -52,7 +52,15 @@ class HistoriesTest {
     void readsTheRequestsOfARun() {
         Timeline timeline = new Timeline(CLOCK, () -> 0);
         timeline.record(new RunStarted(
-                "id", "name", CLOCK.instant(), Optional.empty(), List.of(), Map.of(), Map.of(), "./nonet"));
+                "id",
+                "name",
+                CLOCK.instant(),
+                Optional.empty(),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                "./nonet",
+                Optional.empty()));
         timeline.record(request("a", "write", "k", "1", Outcome.INFO, 10, 5));
         timeline.record(request("a", "read", "k", "1", Outcome.OK, 15, 5));
         timeline.record(request("b", "submit-job", "job", "{}", Outcome.OK, 12, 5));
@@ -98,7 +106,15 @@ class HistoriesTest {
 
         Timeline timeline = new Timeline(CLOCK, () -> 0);
         timeline.record(new RunStarted(
-                "id", "name", CLOCK.instant(), Optional.empty(), List.of(), Map.of(), Map.of(), "./nonet"));
+                "id",
+                "name",
+                CLOCK.instant(),
+                Optional.empty(),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                "./nonet",
+                Optional.empty()));
         timeline.record(request("a", "write", "k", "1", Outcome.OK, 10, 5));
         timeline.record(request("a", "write", "k", "2", Outcome.OK, 20, 5));
         Path run = folder.resolve("run.json");

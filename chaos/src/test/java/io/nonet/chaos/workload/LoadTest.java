@@ -111,6 +111,14 @@ class LoadTest {
 
     private void fault(String id, long at, FaultStage stage) {
         nanos.set(at);
-        timeline.record(new Fault(id, "kill", List.of("consul-0"), stage, Optional.empty()));
+        timeline.record(new Fault(
+                id,
+                "kill",
+                List.of("consul-0"),
+                stage,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
     }
 }

@@ -144,7 +144,15 @@ final class TestingRecord {
     }
 
     static Observation reached(String id, FaultStage stage) {
-        return new Observation.Fault(id + " kill", "kill", List.of(), stage, Optional.empty());
+        return new Observation.Fault(
+                id + " kill",
+                "kill",
+                List.of(),
+                stage,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     Replay replay() {

@@ -29,8 +29,15 @@ class BriefProgressTest {
                     ClusterSystem.CONSUL, Optional.of(leader), Optional.empty(), Optional.empty()));
         }
         for (FaultStage stage : FaultStage.values()) {
-            timeline.record(
-                    new Observation.Fault("f1 kill", "kill", List.of("consul-0/consul"), stage, Optional.empty()));
+            timeline.record(new Observation.Fault(
+                    "f1 kill",
+                    "kill",
+                    List.of("consul-0/consul"),
+                    stage,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()));
         }
         Story story = new Story(timeline);
         story.step("stop the writes", () -> {});

@@ -275,7 +275,7 @@ class OneDiagnosisTest {
                     List.of(),
                     Optional.empty(),
                     Optional.empty());
-            Advice change = new Advice("resources", "Give it more.", "memory = " + line, at);
+            Advice change = new Advice("resources", "Give it more.", "memory = " + line, at, Optional.empty());
             problems.add(new Problem(
                     Severity.DOES_NOT_START,
                     Subject.ofJob("web"),

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TryOutputTest {
     private static final Advice ADVICE =
-            new Advice("shutdown_delay", "It helps. ".repeat(20), "group \"g\" {\n  shutdown_delay = \"5s\"\n}");
+            new Advice("shutdown_delay", "It helps. ".repeat(20), "group \"g\" {\n  shutdown_delay = \"5s\"\n}", Optional.empty(), Optional.empty());
 
     /** The samples are the run and the output of one {@code nonet try --json}. */
     @Test
@@ -369,15 +369,6 @@ class TryOutputTest {
     }
 
     private static JobTried tried(String disturbance, Verdict verdict, int failed, List<Advice> advice) {
-        return new JobTried(
-                disturbance,
-                verdict,
-                "because",
-                Optional.of(123_456),
-                Optional.of(failed),
-                Optional.of(Duration.ofMillis(340)),
-                Optional.of(Duration.ofMillis(61_230)),
-                List.of(),
-                advice);
+        return new JobTried(disturbance, verdict, "because", Optional.of(123_456), Optional.of(failed), Optional.of(Duration.ofMillis(340)), Optional.of(Duration.ofMillis(61_230)), List.of(), advice, Optional.empty());
     }
 }

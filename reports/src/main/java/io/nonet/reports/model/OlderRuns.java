@@ -66,7 +66,8 @@ final class OlderRuns {
                     fault.stage(),
                     fault.detail(),
                     Optional.of(affected(fault)),
-                    endedEarly);
+                    endedEarly,
+                    Optional.empty());
         } else if (seen instanceof RunFinished end && end.statesVerdict().isEmpty()) {
             return new RunFinished(end.verdict(), end.reason(), Optional.of(statesVerdict(end)));
         }

@@ -76,52 +76,6 @@ public record RunReport(
     public static final Comparator<RunReport> WORST_FIRST =
             Comparator.comparingInt(run -> VERDICTS.indexOf(run.ending().word()));
 
-    /** Of a run without a kept cluster. */
-    public RunReport(
-            RunStarted started,
-            Optional<Placed> placed,
-            Ending ending,
-            long endNanos,
-            List<LaneGroup> lanes,
-            List<FaultReport> faults,
-            List<CheckResult> checks,
-            List<TimedObservation<Measurement>> measurements,
-            List<StepTime> stepTimes,
-            RequestStats requests,
-            List<JudgedHistory> histories,
-            List<Promised> promises,
-            List<JobTried> tried,
-            List<Failure> failures,
-            List<Entry> entries,
-            LeftOut leftOut,
-            List<String> attachments,
-            List<StockDifference> differences,
-            List<TypedCommand> commands,
-            Diagnosis diagnosis) {
-        this(
-                started,
-                placed,
-                ending,
-                endNanos,
-                lanes,
-                faults,
-                checks,
-                measurements,
-                stepTimes,
-                requests,
-                histories,
-                promises,
-                tried,
-                failures,
-                entries,
-                leftOut,
-                attachments,
-                differences,
-                commands,
-                diagnosis,
-                ClusterOutcome.NONE);
-    }
-
     /**
      * The attachments about tasks, by their folders below {@code tasks/}. Those about the whole cluster come first, with an empty name. Then
      * each allocation has a folder, the worst first.
@@ -305,22 +259,6 @@ public record RunReport(
             reason = Words.shortened(reason, MAX_REASON);
         }
 
-        /** Of a run that JUnit did not count as skipped. */
-        public Ending(Optional<Verdict> verdict, String reason, boolean statesVerdict, int lastLine, boolean cutOff) {
-            this(verdict, reason, statesVerdict, lastLine, cutOff, false);
-        }
-
-        /** Of a test. */
-        public Ending(
-                Optional<Verdict> verdict,
-                String reason,
-                boolean statesVerdict,
-                int lastLine,
-                boolean cutOff,
-                boolean skipped) {
-            this(verdict, reason, statesVerdict, lastLine, cutOff, skipped, false);
-        }
-
         /** A launch that did not pass keeps its ending. */
         Ending afterWorkByHand(boolean isFull) {
             String why =
@@ -344,7 +282,8 @@ public record RunReport(
                     statesVerdict,
                     end.lines(),
                     end.cutOff(),
-                    isAborted && last.isPresent());
+                    isAborted && last.isPresent(),
+                    false);
         }
 
         public boolean complete() {

@@ -6,7 +6,6 @@ import io.nonet.observe.Bound;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Check;
-import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.HistoryJudged;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -69,7 +68,12 @@ class RunPageTest {
 
     @Test
     void showsTheTrialsOfAJobWithAdvice() {
-        Advice advice = new Advice("shutdown_delay", "It helps.", "group \"g\" {\n  shutdown_delay = \"5s\"\n}");
+        Advice advice = new Advice(
+                "shutdown_delay",
+                "It helps.",
+                "group \"g\" {\n  shutdown_delay = \"5s\"\n}",
+                Optional.empty(),
+                Optional.empty());
         String page = page(new TestingRun()
                 .at(1, tried("killed-task", Verdict.PASSED, List.of()))
                 .at(2, tried("drained-client", Verdict.FAILED, List.of(advice)))
@@ -91,7 +95,8 @@ class RunPageTest {
                 Optional.of(Duration.ofSeconds(1)),
                 Optional.empty(),
                 List.of(),
-                advice);
+                advice,
+                Optional.empty());
     }
 
     @Test
@@ -110,7 +115,15 @@ class RunPageTest {
 
     @Test
     void showsTheProviderAndItsLimitations() {
-        String page = page(new TestingRun().at(1, new Placed("island", List.of("ferries", "bridges"))));
+        String page = page(new TestingRun()
+                .at(
+                        1,
+                        new Placed(
+                                "island",
+                                List.of("ferries", "bridges"),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of())));
         assertThat(page).contains("<dt>Provider</dt><dd><bdi>island</bdi></dd>", "island: ferries", "island: bridges");
     }
 
@@ -150,7 +163,7 @@ class RunPageTest {
     void countsAllFaultsEvenIfSomeAreLeftOut() {
         TestingRun run = new TestingRun();
         for (int number = 0; number < 302; number++) {
-            run.at(1, new Fault("f" + number, "kill", List.of("n"), FaultStage.INJECTED, Optional.empty()));
+            run.at(1, TestingRun.fault("f" + number, "kill", List.of("n"), FaultStage.INJECTED, Optional.empty()));
         }
         assertThat(page(run))
                 .contains(
@@ -340,7 +353,7 @@ class RunPageTest {
                 run.at(at, Check.of("what is looked at for the time " + tenth + " holds", tenth != 3000, "1", "2"));
                 run.at(
                         at,
-                        new Fault(
+                        TestingRun.fault(
                                 "f" + tenth,
                                 "pause",
                                 List.of("consul-0/consul"),

@@ -54,7 +54,7 @@ class MarkdownTest {
     @Test
     void namesAFaultOfAPassedRunThatWasNeverConfirmed() {
         Fault injected =
-                new Fault("f1 kill", "kill", List.of("consul-0/consul"), FaultStage.INJECTED, Optional.empty());
+                TestingRun.fault("f1 kill", "kill", List.of("consul-0/consul"), FaultStage.INJECTED, Optional.empty());
         TestingRun run = new TestingRun().at(1, injected).at(2, new RunFinished(Verdict.PASSED, "every check held"));
 
         assertThat(markdown(run)).contains("Nothing confirmed the effect of f1 kill.");
@@ -64,8 +64,8 @@ class MarkdownTest {
     void namesAFaultOfAPassedRunThatEndedEarly() {
         List<String> targets = List.of("consul-0/consul");
         TestingRun run = new TestingRun()
-                .at(1, new Fault("f1 kill", "kill", targets, FaultStage.PROVED, Optional.empty()))
-                .at(5, new Fault("f1 kill", "kill", targets, FaultStage.HEALED, Optional.of(Fault.ENDED_EARLY)))
+                .at(1, TestingRun.fault("f1 kill", "kill", targets, FaultStage.PROVED, Optional.empty()))
+                .at(5, TestingRun.fault("f1 kill", "kill", targets, FaultStage.HEALED, Optional.of(Fault.ENDED_EARLY)))
                 .at(6, new RunFinished(Verdict.PASSED, "every check held"));
 
         assertThat(markdown(run)).contains("to at most 5", "The effect of f1 kill ended early");
@@ -170,7 +170,10 @@ class MarkdownTest {
     @Test
     void theSummaryNamesTheProviderTheRegionAndTheCost() {
         TestingRun run = new TestingRun()
-                .at(1, new Observation.Placed("digitalocean", List.of(), Optional.of("sgp1")))
+                .at(
+                        1,
+                        new Observation.Placed(
+                                "digitalocean", List.of(), Optional.of("sgp1"), Optional.empty(), List.of()))
                 .at(2, new Observation.Measurement("cost of the cluster so far", 0.09, "USD", Optional.empty()));
 
         assertThat(Markdown.write(List.of(RunReader.read(run.write(folder))), List.of()))

@@ -12,7 +12,6 @@ import com.networknt.schema.SpecificationVersion;
 import io.nonet.observe.Bound;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.Check;
-import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.Placed;
@@ -130,7 +129,7 @@ class SummaryJsonTest {
                 .at(2, new Measurement("m", 6, "s", Optional.of(new Bound(5, "s", "f"))))
                 .at(2, new Measurement("n", 6, "writes", Optional.empty()))
                 .at(2, new Promised("stale", "bridge", "m", "n", List.of("u"), false, "s"))
-                .at(2, new Fault("f1", "pause", List.of("consul-0"), FaultStage.INJECTED, Optional.empty()))
+                .at(2, TestingRun.fault("f1", "pause", List.of("consul-0"), FaultStage.INJECTED, Optional.empty()))
                 .request(2, Outcome.OK, 10)
                 .request(3, Outcome.INFO, 10)
                 .at(3, new RunFinished(Verdict.FAILED, "why"))

@@ -36,7 +36,8 @@ class AgentHistoryTest {
                     .toList(),
             Map.of("consul", "1.14.3"),
             Map.of(),
-            "nonet"));
+            "nonet",
+            Optional.empty()));
 
     @TempDir
     private Path folder;
@@ -50,7 +51,7 @@ class AgentHistoryTest {
     }
 
     private void fault(int second, String id, String kind, String target, FaultStage stage, String detail) {
-        run.at(second, new Fault(id, kind, List.of(target), stage, Optional.of(detail)));
+        run.at(second, TestingRun.fault(id, kind, List.of(target), stage, Optional.of(detail)));
     }
 
     /** The test sees the leader before it cuts it off, and the next one when that is elected. */

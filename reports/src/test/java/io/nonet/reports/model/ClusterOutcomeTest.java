@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The record of a cluster of Nomad alone, which {@code a} leads after its launch. It was saved at 100 s. */
 class ClusterOutcomeTest {
-    private static final RunStarted STARTED = new RunStarted(
-            "run", "up", BEGUN, Optional.empty(), List.of(), Map.of("nomad", "1.6.3"), Map.of(), "nonet up");
+    private static final RunStarted STARTED = new RunStarted("run", "up", BEGUN, Optional.empty(), List.of(), Map.of("nomad", "1.6.3"), Map.of(), "nonet up", Optional.empty());
     private static final String ELECTED = "nomad.raft: entering leader state";
     private static final String FOLLOWS = "nomad.raft: entering follower state";
 

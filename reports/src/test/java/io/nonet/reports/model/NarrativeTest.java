@@ -170,7 +170,8 @@ class NarrativeTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Test
@@ -232,7 +233,9 @@ class NarrativeTest {
     void limitsTheNumberOfStepsAndFaults() {
         TestingRun run = new TestingRun();
         IntStream.range(0, 30).forEach(number -> run.at(number, Step.finished("s" + number, Duration.ofSeconds(1)))
-                .at(number, new Fault("f" + number, "kill", List.of("a"), FaultStage.INJECTED, Optional.empty())));
+                .at(
+                        number,
+                        TestingRun.fault("f" + number, "kill", List.of("a"), FaultStage.INJECTED, Optional.empty())));
         assertThat(tell(run).story())
                 .hasSize(5)
                 .contains(
@@ -289,7 +292,7 @@ class NarrativeTest {
     })
     void saysWhichTrafficAPartitionAffected(String detail, String sentence) {
         TestingRun run = new TestingRun()
-                .at(1, new Fault("f1", "partition", List.of("a | b"), FaultStage.INJECTED, Optional.of(detail)))
+                .at(1, TestingRun.fault("f1", "partition", List.of("a | b"), FaultStage.INJECTED, Optional.of(detail)))
                 .at(2, fault("partition", "a | b", FaultStage.PROVED));
         assertThat(tell(run).story()).containsExactly(sentence);
     }
@@ -302,7 +305,7 @@ class NarrativeTest {
     }
 
     private static Fault fault(String kind, String target, FaultStage stage) {
-        return new Fault("f1", kind, List.of(target), stage, Optional.empty());
+        return TestingRun.fault("f1", kind, List.of(target), stage, Optional.empty());
     }
 
     @ParameterizedTest

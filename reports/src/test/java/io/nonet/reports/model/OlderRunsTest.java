@@ -110,7 +110,7 @@ class OlderRunsTest {
     }
 
     private static Fault olderFault(String kind, String target, FaultStage stage, String detail) {
-        return new Fault("f1", kind, List.of(target), stage, Optional.of(detail));
+        return TestingRun.fault("f1", kind, List.of(target), stage, Optional.of(detail));
     }
 
     /** Its texts would mean something else in an older run. */
@@ -122,7 +122,8 @@ class OlderRunsTest {
                 stage,
                 Optional.of("drop, udp"),
                 Optional.of(affected),
-                Optional.of(stage == FaultStage.HEALED));
+                Optional.of(stage == FaultStage.HEALED),
+                Optional.empty());
     }
 
     private Narrative tell(Observation... observations) throws IOException {

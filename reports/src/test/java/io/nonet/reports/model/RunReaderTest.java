@@ -152,7 +152,7 @@ class RunReaderTest {
     @CsvSource({"pause, FROZEN", "kill, DOWN", "stop, DOWN", "machine-down, DOWN"})
     void aFaultOfAProcessSetsTheStateOfItsAgent(String kind, Tone tone) {
         RunReport run = read(new TestingRun()
-                .at(1, new Fault("f1", kind, List.of("consul-0/consul"), FaultStage.INJECTED, Optional.empty()))
+                .at(1, TestingRun.fault("f1", kind, List.of("consul-0/consul"), FaultStage.INJECTED, Optional.empty()))
                 .at(3, passed()));
         assertThat(bars(run, "Nodes and agents", "consul-0/consul"))
                 .extracting(Bar::tone)
@@ -166,7 +166,9 @@ class RunReaderTest {
                 .at(1, new NodeState("nomad-server-0", Optional.of("nomad"), State.UP));
         int second = 2;
         for (FaultStage stage : FaultStage.values()) {
-            run.at(second++, new Fault("f1", "machine-down", List.of("nomad-server-0"), stage, Optional.of("how")));
+            run.at(
+                    second++,
+                    TestingRun.fault("f1", "machine-down", List.of("nomad-server-0"), stage, Optional.of("how")));
         }
         RunReport report = read(run.at(9, passed()));
         for (String lane : List.of("nomad-server-0", "nomad-server-0/nomad")) {
@@ -597,7 +599,7 @@ class RunReaderTest {
         int second = 0;
         for (FaultStage stage : stages) {
             second++;
-            run.at(second, new Fault("f1", "pause", List.of("nomad-server-0/nomad"), stage, Optional.of("how")));
+            run.at(second, TestingRun.fault("f1", "pause", List.of("nomad-server-0/nomad"), stage, Optional.of("how")));
         }
         return run;
     }
@@ -607,7 +609,7 @@ class RunReaderTest {
     }
 
     private static Fault fault(String id, String kind, FaultStage stage, String detail) {
-        return new Fault(id, kind, List.of("consul-0/consul"), stage, Optional.of(detail));
+        return TestingRun.fault(id, kind, List.of("consul-0/consul"), stage, Optional.of(detail));
     }
 
     private static List<String> lanes(RunReport run, String group) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.Bound;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.Check;
-import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.reports.TestingRun;
 import io.nonet.reports.model.Lane.Bar;
@@ -74,7 +73,8 @@ class RunReportTest {
         Arrays.stream(FaultStage.values())
                 .limit(stages)
                 .forEach(stage -> reached.at(
-                        1 + stage.ordinal(), new Fault("f1", kind, List.of("consul-0"), stage, Optional.empty())));
+                        1 + stage.ordinal(),
+                        TestingRun.fault("f1", kind, List.of("consul-0"), stage, Optional.empty())));
         FaultReport fault = read(reached).faults().get(0);
         assertThat(fault.missingStage()).isEqualTo(missing);
         assertThat(fault.stageTimes()).startsWith("injected at +1.000 s");

@@ -104,7 +104,11 @@ public record DryRun(
                 texts.stream().map(text -> GivenValues.hide(file, text)).toList();
         List<Advice> advice = WithoutRound.advice(model, Placement.scheduler(topology)).stream()
                 .map(change -> new Advice(
-                        change.stanza(), change.why(), GivenValues.hide(file, change.lines()), change.location()))
+                        change.stanza(),
+                        change.why(),
+                        GivenValues.hide(file, change.lines()),
+                        change.location(),
+                        Optional.empty()))
                 .toList();
         Substitutes substitutes = job.substitutesOn(cluster.topology());
         return new DryRun(

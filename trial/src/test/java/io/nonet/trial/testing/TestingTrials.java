@@ -126,7 +126,7 @@ public final class TestingTrials {
                 Optional.empty(),
                 List.of(),
                 fared.advice().stream()
-                        .map(name -> new Advice(name, "Why.", "group \"web\" {\n  " + name + " = 1\n}"))
+                        .map(name -> new Advice(name, "Why.", "group \"web\" {\n  " + name + " = 1\n}", Optional.empty(), Optional.empty()))
                         .toList(),
                 Optional.of(new Details(
                         job.name(),

@@ -63,7 +63,7 @@ class JobFindingsTest {
             """;
 
     private static final Advice ONE_AT_A_TIME =
-            new Advice("update", "Why.", "group \"web\" {\n  update {\n    max_parallel = 1\n  }\n}");
+            new Advice("update", "Why.", "group \"web\" {\n  update {\n    max_parallel = 1\n  }\n}", Optional.empty(), Optional.empty());
 
     private TestingRepository repository;
 

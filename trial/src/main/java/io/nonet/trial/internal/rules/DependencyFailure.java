@@ -78,7 +78,9 @@ final class DependencyFailure implements Rule<ObservationFacts> {
                 finding.kind(),
                 finding.text(),
                 finding.duration(),
-                Optional.of(new JobTried.Call(name, service)));
+                Optional.of(new JobTried.Call(name, service)),
+                Optional.empty(),
+                Optional.empty());
         return Findings.at(List.of(caller), caller.origin(), withCall);
     }
 }

@@ -32,8 +32,14 @@ final class SingleDowntime implements Rule<JobFacts> {
         blocks.removeAll(failing(Report.of(Rules.FAILURES, recovering)));
         for (Optional<Location> block : blocks) {
             String text = "With --recovery this downtime of a single instance is accepted.";
-            report.add(
-                    new Finding(SINGLE_DOWNTIME.id(), Finding.NOTE, text, Optional.empty(), Optional.empty(), block));
+            report.add(new Finding(
+                    SINGLE_DOWNTIME.id(),
+                    Finding.NOTE,
+                    text,
+                    Optional.empty(),
+                    Optional.empty(),
+                    block,
+                    Optional.empty()));
         }
     }
 

@@ -93,7 +93,8 @@ public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, 
                         GivenValues.hide(job.file(), finding.text()),
                         finding.duration(),
                         finding.call(),
-                        finding.location()))
+                        finding.location(),
+                        Optional.empty()))
                 .toList();
     }
 

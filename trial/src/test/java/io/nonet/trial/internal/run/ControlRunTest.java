@@ -88,7 +88,7 @@ class ControlRunTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of(new Advice("shutdown_delay", "why", "lines")),
+                List.of(new Advice("shutdown_delay", "why", "lines", Optional.empty(), Optional.empty())),
                 Optional.of(new Details("web", "web.nomad", List.of(), List.of(), findings, List.of())));
     }
 }
