@@ -85,7 +85,8 @@ class DownloadedProgramsIT {
                         droplet.node(),
                         droplet.privateAddress(),
                         new SshLink(access, new SshAddress(droplet.publicAddress(), SshAddress.STANDARD_PORT)),
-                        on -> account.power(droplet, on));
+                        on -> account.power(droplet, on),
+                        Optional.empty());
                 machine.awaitAnswer(Duration.ofMinutes(1));
                 downloads(
                         machine,

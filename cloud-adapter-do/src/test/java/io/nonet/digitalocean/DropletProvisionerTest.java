@@ -33,6 +33,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -161,7 +162,8 @@ class DropletProvisionerTest {
             SshAddress closedPort = new SshAddress("127.0.0.1", 1);
             Topology nine = Topology.nineNodes();
             List<SshMachine> machines = nine.nodes().stream()
-                    .map(node -> new SshMachine(nine, node, "10.0.0.2", new SshLink(access, closedPort), on -> {}))
+                    .map(node -> new SshMachine(
+                            nine, node, "10.0.0.2", new SshLink(access, closedPort), on -> {}, Optional.empty()))
                     .toList();
             assertThatThrownBy(() -> provisioner.setUp(
                             machines,

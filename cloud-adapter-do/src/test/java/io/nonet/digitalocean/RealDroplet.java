@@ -1,5 +1,6 @@
 package io.nonet.digitalocean;
 
+import java.util.Optional;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -114,7 +115,7 @@ final class RealDroplet {
             RealDroplet droplet =
                     new RealDroplet(new SshMachine(TOPOLOGY, NODE, ADDRESS, new SshLink(access, ssh), on -> {
                         throw new IllegalStateException("nobody switches its power");
-                    }));
+                    }, Optional.empty()));
             try {
                 droplet.isSetUp(new MachineSetUp(new UploadedPrograms(new Folder(programs), folder)));
                 droplet.runsATaskOfEachDriver();

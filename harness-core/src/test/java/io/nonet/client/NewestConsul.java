@@ -54,7 +54,7 @@ final class NewestConsul {
             [{+ID:'ec17', +Name:'', +Node:'consul-0', LockDelay:15000000000, Behavior:'release', TTL:'', NodeChecks:null,
               ServiceChecks:null, +CreateIndex:31, ModifyIndex:31}]""";
     private static final Session A_SESSION =
-            new Session("ec17", "", "consul-0", Duration.ofSeconds(15), null, "release", List.of(), 31);
+            new Session("ec17", "", "consul-0", Duration.ofSeconds(15), null, "release", List.of(), 31, List.of());
 
     private NewestConsul() {}
 

@@ -367,7 +367,7 @@ final class NewestNomad {
                         "client/allocation/checks",
                         "{*a:{ID:'a', +Check:'alive', +Service:'web', +Mode:'healthiness', +Status:'pending', +Output:'', Group:'web.g[0]'}}",
                         () -> nomad.allocations().checks("5460"),
-                        List.of(new AllocationCheck("alive", "web", "healthiness", "pending", ""))),
+                        List.of(new AllocationCheck("alive", "web", "healthiness", "pending", "", 0))),
                 new Endpoint(
                         "deployments",
                         "[" + DEPLOYMENT + "]",

@@ -71,11 +71,6 @@ public final class LinkProof {
     /** How many probes are left out, because they need a broken agent or machine. */
     private final int dead;
 
-    /** @param others the other active faults */
-    public LinkProof(Cluster cluster, LinkFault fault, Collection<LinkFault> others) {
-        this(cluster, fault, others, Set.of());
-    }
-
     /**
      * A proof that leaves out the links which cannot work anyway.
      *

@@ -37,7 +37,7 @@ class LinkProofTest {
         machine = testing.machine("consul-0");
         other = testing.machine("consul-1");
         cluster = testing.cluster();
-        proof = new LinkProof(cluster, CUT, List.of());
+        proof = new LinkProof(cluster, CUT, List.of(), Set.of());
     }
 
     @Test

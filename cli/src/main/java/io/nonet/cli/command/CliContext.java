@@ -44,16 +44,6 @@ public record CliContext(
             Clock clock,
             Path workingDirectory,
             Map<String, String> environment,
-            Supplier<DockerProvisioner> engine,
-            DropletProvisioner droplets) {
-        this(terminal, clock, workingDirectory, environment, engine, droplets, (found, cluster) -> {});
-    }
-
-    public CliContext(
-            Terminal terminal,
-            Clock clock,
-            Path workingDirectory,
-            Map<String, String> environment,
             Supplier<DockerProvisioner> engine) {
         this(
                 terminal,
@@ -61,7 +51,8 @@ public record CliContext(
                 workingDirectory,
                 environment,
                 engine,
-                DropletPlace.provisioner(workingDirectory, environment, clock));
+                DropletPlace.provisioner(workingDirectory, environment, clock),
+                (found, cluster) -> {});
     }
 
     public static CliContext ofThisProcess() {

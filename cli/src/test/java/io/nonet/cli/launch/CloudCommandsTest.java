@@ -398,7 +398,7 @@ class CloudCommandsTest {
     private CloudRemoval removal() {
         DropletProvisioner droplets = DropletProvisioner.of(this::account, folder);
         return new CloudRemoval(new CliContext(
-                terminal.terminal(), time, folder, environment, context().engine(), droplets));
+                terminal.terminal(), time, folder, environment, context().engine(), droplets, (found, cluster) -> {}));
     }
 
     private DigitalOcean account() {

@@ -39,6 +39,7 @@ import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.Words;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.SavedRounds;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TestingResults;
@@ -115,7 +116,8 @@ class OneDiagnosisTest {
     @Test
     void thePageOfAFurtherClusterHasNoAdviceThatTheTrialMayHaveWithdrawn() throws IOException {
         TrialResult whole = judged(SavedRounds.FOLDER.resolveSibling("board/uploads-unmounted.json.gz"));
-        TrialResult undiagnosed = new TrialResult(whole.verdict(), whole.reason(), whole.disturbances(), List.of());
+        TrialResult undiagnosed = new TrialResult(
+                whole.verdict(), whole.reason(), whole.disturbances(), List.of(), Substitutes.NONE, List.of());
         String advice = letters(whole.disturbances().get(0).advice().get(0).why());
 
         assertThat(letters(Page.ofRun(recorded(undiagnosed)))).doesNotContain(advice);

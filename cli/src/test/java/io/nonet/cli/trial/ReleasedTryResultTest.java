@@ -35,7 +35,8 @@ class ReleasedTryResultTest {
                 ends.get(0).reason(),
                 tried,
                 List.of(),
-                new Substitutes(standIns, List.of(), List.of()));
+                new Substitutes(standIns, List.of(), List.of()),
+                List.of());
 
         String now = TrialJson.of("web.nomad", TestingResults.outcome(result)).toString();
 

@@ -20,6 +20,7 @@ import io.nonet.reports.RunIndex;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.round.Findings;
@@ -43,8 +44,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TryOutputTest {
-    private static final Advice ADVICE =
-            new Advice("shutdown_delay", "It helps. ".repeat(20), "group \"g\" {\n  shutdown_delay = \"5s\"\n}", Optional.empty(), Optional.empty());
+    private static final Advice ADVICE = new Advice(
+            "shutdown_delay",
+            "It helps. ".repeat(20),
+            "group \"g\" {\n  shutdown_delay = \"5s\"\n}",
+            Optional.empty(),
+            Optional.empty());
 
     /** The samples are the run and the output of one {@code nonet try --json}. */
     @Test
@@ -134,7 +139,8 @@ class TryOutputTest {
     @Test
     void textJsonAndPageSayWhatWasNotChecked(@TempDir Path folder) throws IOException {
         JobTried tried = ofJob("killed-task", "worker", Verdict.INCONCLUSIVE);
-        TrialResult result = new TrialResult(Verdict.INCONCLUSIVE, "use --check", List.of(tried), List.of());
+        TrialResult result = new TrialResult(
+                Verdict.INCONCLUSIVE, "use --check", List.of(tried), List.of(), Substitutes.NONE, List.of());
 
         assertThat(List.of(
                         String.join("\n", verbose(result)),
@@ -151,6 +157,8 @@ class TryOutputTest {
                         Verdict.FAILED,
                         "The job did not survive:\n  - drained-client: because",
                         List.of(tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE))),
+                        List.of(),
+                        Substitutes.NONE,
                         List.of()),
                 List.of());
         String page = page(folder, result);
@@ -224,7 +232,8 @@ class TryOutputTest {
                 Verdict.PASSED,
                 FindingType.KEPT_CONNECTIONS.finding("open ones"),
                 FindingType.TWO_AT_ONCE.finding("two copies"));
-        TrialResult result = new TrialResult(Verdict.PASSED, "because", List.of(sound), List.of());
+        TrialResult result =
+                new TrialResult(Verdict.PASSED, "because", List.of(sound), List.of(), Substitutes.NONE, List.of());
 
         assertThat(String.join("\n", lines(result))).contains("two copies").doesNotContain("open ones");
         assertThat(String.join("\n", verbose(result))).contains("open ones");
@@ -365,10 +374,21 @@ class TryOutputTest {
     }
 
     private static TrialResult result(List<JobTried> tried) {
-        return Diagnoser.complete(new TrialResult(Verdict.FAILED, "because", tried, List.of()), List.of());
+        return Diagnoser.complete(
+                new TrialResult(Verdict.FAILED, "because", tried, List.of(), Substitutes.NONE, List.of()), List.of());
     }
 
     private static JobTried tried(String disturbance, Verdict verdict, int failed, List<Advice> advice) {
-        return new JobTried(disturbance, verdict, "because", Optional.of(123_456), Optional.of(failed), Optional.of(Duration.ofMillis(340)), Optional.of(Duration.ofMillis(61_230)), List.of(), advice, Optional.empty());
+        return new JobTried(
+                disturbance,
+                verdict,
+                "because",
+                Optional.of(123_456),
+                Optional.of(failed),
+                Optional.of(Duration.ofMillis(340)),
+                Optional.of(Duration.ofMillis(61_230)),
+                List.of(),
+                advice,
+                Optional.empty());
     }
 }

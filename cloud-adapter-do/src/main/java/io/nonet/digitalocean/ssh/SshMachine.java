@@ -78,11 +78,6 @@ public record SshMachine(
     private static final String UNPACK = "exec tar --extract --preserve-permissions --no-overwrite-dir --directory=/";
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** A machine that cannot install other versions of the agents. */
-    public SshMachine(Topology topology, NodeSpec node, String address, SshLink link, Power power) {
-        this(topology, node, address, link, power, Optional.empty());
-    }
-
     @Override
     public URI consul() {
         return agent(Port.CONSUL_HTTPS);

@@ -26,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,7 +78,7 @@ class SshMachineTest {
     }
 
     private static SshMachine machine(SshAccess access) {
-        return new SshMachine(NINE, CONSUL, "127.0.0.1", new SshLink(access, server.address()), NONE);
+        return new SshMachine(NINE, CONSUL, "127.0.0.1", new SshLink(access, server.address()), NONE, Optional.empty());
     }
 
     @Test
@@ -324,7 +325,8 @@ class SshMachineTest {
             }
         };
         server.ignoreNextLogin();
-        SshMachine machine = new SshMachine(NINE, CONSUL, "127.0.0.1", new SshLink(access, server.address()), off);
+        SshMachine machine =
+                new SshMachine(NINE, CONSUL, "127.0.0.1", new SshLink(access, server.address()), off, Optional.empty());
         assertThat(machine.isUp()).isFalse();
         assertThat(machine.silence()).isEmpty();
     }
@@ -385,8 +387,13 @@ class SshMachineTest {
         try (ServerSocket socket = new ServerSocket(0)) {
             free = socket.getLocalPort();
         }
-        SshMachine machine =
-                new SshMachine(NINE, CONSUL, "127.0.0.1", new SshLink(access, new SshAddress("127.0.0.1", free)), NONE);
+        SshMachine machine = new SshMachine(
+                NINE,
+                CONSUL,
+                "127.0.0.1",
+                new SshLink(access, new SshAddress("127.0.0.1", free)),
+                NONE,
+                Optional.empty());
         assertThat(machine.isUp()).isFalse();
         assertThat(machine.consul()).hasToString("https://127.0.0.1:1");
         assertThatThrownBy(() -> machine.awaitAnswer(Duration.ofSeconds(1)))

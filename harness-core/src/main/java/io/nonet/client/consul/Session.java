@@ -31,17 +31,4 @@ public record Session(
         nodeChecks = List.copyOf(nodeChecks);
         serviceChecks = List.copyOf(serviceChecks);
     }
-
-    /** One without checks of services. */
-    public Session(
-            String id,
-            String name,
-            String node,
-            Duration lockDelay,
-            @Nullable Duration ttl,
-            String behavior,
-            List<String> nodeChecks,
-            long createIndex) {
-        this(id, name, node, lockDelay, ttl, behavior, nodeChecks, createIndex, List.of());
-    }
 }

@@ -35,11 +35,6 @@ public record SessionSpec(
         serviceChecks = List.copyOf(serviceChecks);
     }
 
-    /** One with Consul's default checks. */
-    public SessionSpec(String name, @Nullable Duration ttl, @Nullable Duration lockDelay, Behavior behavior) {
-        this(name, ttl, lockDelay, behavior, null, List.of());
-    }
-
     /** What happens to a session's locked keys when it ends. */
     public enum Behavior {
         /** They are unlocked. */
@@ -52,7 +47,7 @@ public record SessionSpec(
 
     /** A session without a TTL: it ends when its node fails, and then unlocks its keys. */
     public static SessionSpec named(String name) {
-        return new SessionSpec(name, null, null, Behavior.RELEASE);
+        return new SessionSpec(name, null, null, Behavior.RELEASE, null, List.of());
     }
 
     /** The same session with a TTL: it ends if it is not renewed in time. */

@@ -17,9 +17,4 @@ public record AllocationCheck(
         String mode,
         String status,
         String output,
-        @MayBeAbsent int statusCode) {
-    /** One without an HTTP response. */
-    public AllocationCheck(String check, String service, String mode, String status, String output) {
-        this(check, service, mode, status, output, 0);
-    }
-}
+        @MayBeAbsent int statusCode) {}

@@ -80,7 +80,8 @@ class SessionsAndServicesTest {
                 Duration.ofSeconds(10),
                 "release",
                 List.of("serfHealth"),
-                31);
+                31,
+                List.of());
         assertThat(CONSUL.sessions().info("ec17")).contains(session);
         assertThat(AGENT.asked()).isEqualTo("GET /v1/session/info/ec17");
         assertThat(CONSUL.sessions().info("ec17")).isEmpty();

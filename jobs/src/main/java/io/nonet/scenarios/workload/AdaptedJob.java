@@ -54,12 +54,8 @@ public record AdaptedJob(
         newerNeeds = List.copyOf(newerNeeds);
     }
 
-    public AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset, JobModel model) {
-        this(file, spec, substitutes, unset, model, spec, List.of());
-    }
-
     public AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset) {
-        this(file, spec, substitutes, unset, JobModel.of(spec, file.name(), file.hcl()));
+        this(file, spec, substitutes, unset, JobModel.of(spec, file.name(), file.hcl()), spec, List.of());
     }
 
     /**

@@ -38,7 +38,11 @@ public record JobNeeds(
             Map.of(),
             Map.of(),
             new Registry(Optional.empty(), Optional.empty(), Optional.empty()),
-            new Dispatch(Map.of(), Optional.empty()));
+            new Dispatch(Map.of(), Optional.empty()),
+            Map.of(),
+            false,
+            VaultNeeds.NONE,
+            MeshNeeds.NONE);
 
     static final Path EMPTY = Path.of("");
     /** @throws JobFileException if the name of a host volume has other characters than allowed */
@@ -55,25 +59,6 @@ public record JobNeeds(
                         + ": expected each or shared, found one; only a host volume keeps a job on one client");
             }
         });
-    }
-
-    /** Needs without stand-ins, and without volumes that clients share. */
-    public JobNeeds(
-            Map<String, String> consulKeys,
-            Map<String, Map<String, String>> nomadVariables,
-            Map<String, Path> hostVolumes,
-            Registry registry,
-            Dispatch dispatch) {
-        this(
-                consulKeys,
-                nomadVariables,
-                hostVolumes,
-                registry,
-                dispatch,
-                Map.of(),
-                false,
-                VaultNeeds.NONE,
-                MeshNeeds.NONE);
     }
 
     static void requireVolumeName(String name) {

@@ -47,13 +47,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         counts = Map.copyOf(counts);
     }
 
-    public PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes substitutes) {
-        this(spec, counts, substitutes, JobModel.of(spec));
-    }
-
     /** A job that runs as its file says. */
     public PlannedJob(JobSpec spec, Map<String, Integer> counts) {
-        this(spec, counts, Substitutes.NONE);
+        this(spec, counts, Substitutes.NONE, JobModel.of(spec));
     }
 
     /**

@@ -53,20 +53,6 @@ public record TrialResult(
         this(verdict, reason, disturbances, warnings, substitutes, otherFindings, Diagnosis.NONE);
     }
 
-    public TrialResult(
-            Verdict verdict,
-            String reason,
-            List<JobTried> disturbances,
-            List<String> warnings,
-            Substitutes substitutes) {
-        this(verdict, reason, disturbances, warnings, substitutes, List.of());
-    }
-
-    /** The result of jobs that ran as their files say. */
-    public TrialResult(Verdict verdict, String reason, List<JobTried> disturbances, List<String> warnings) {
-        this(verdict, reason, disturbances, warnings, Substitutes.NONE);
-    }
-
     public boolean survived() {
         return verdict == Verdict.PASSED;
     }

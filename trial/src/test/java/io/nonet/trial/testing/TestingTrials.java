@@ -82,7 +82,9 @@ public final class TestingTrials {
                 .findFirst()
                 .orElseThrow();
         return new TrialOutcome(
-                Diagnoser.complete(new TrialResult(verdict, "as the test says", results, List.of()), starts),
+                Diagnoser.complete(
+                        new TrialResult(verdict, "as the test says", results, List.of(), Substitutes.NONE, List.of()),
+                        starts),
                 End.JUDGED,
                 false,
                 files.stream().map(TestingTrials::parsed).toList(),
@@ -126,7 +128,12 @@ public final class TestingTrials {
                 Optional.empty(),
                 List.of(),
                 fared.advice().stream()
-                        .map(name -> new Advice(name, "Why.", "group \"web\" {\n  " + name + " = 1\n}", Optional.empty(), Optional.empty()))
+                        .map(name -> new Advice(
+                                name,
+                                "Why.",
+                                "group \"web\" {\n  " + name + " = 1\n}",
+                                Optional.empty(),
+                                Optional.empty()))
                         .toList(),
                 Optional.of(new Details(
                         job.name(),

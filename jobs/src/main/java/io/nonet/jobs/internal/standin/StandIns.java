@@ -70,12 +70,8 @@ public final class StandIns {
 
     private int computedPaths;
 
-    public StandIns(JobSpec given) {
-        this(given, text -> false);
-    }
-
     /**
-     * The same for a job whose variables have placeholders.
+     * Puts stand-ins in place of the tasks of a job, whose variables may have placeholders.
      *
      * @param isMadeUp whether a text in the job comes from one
      */

@@ -107,7 +107,7 @@ class FileMistakesTest {
     void aStandInKeepsAnUnknownOptionForItsDriverToJudge() {
         JobSpec job = TestingJob.job("{'Name':'g'" + task("docker", "'image':'a','restart':'always','tty':true") + "}");
 
-        assertThat(JobModel.of(new StandIns(job).spec)
+        assertThat(JobModel.of(new StandIns(job, text -> false).spec)
                         .tasks()
                         .get(0)
                         .settings()

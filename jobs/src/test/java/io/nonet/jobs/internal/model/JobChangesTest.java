@@ -28,11 +28,11 @@ class JobChangesTest {
 
     @Test
     void aStandInChangesWithTheRealImage() {
-        JobSpec old = new StandIns(job("db:1", "/a", "one")).spec;
+        JobSpec old = new StandIns(job("db:1", "/a", "one"), text -> false).spec;
 
-        assertThat(JobChanges.between(old, new StandIns(job("db:1", "/a", "one")).spec))
+        assertThat(JobChanges.between(old, new StandIns(job("db:1", "/a", "one"), text -> false).spec))
                 .isEmpty();
-        assertThat(JobChanges.between(old, new StandIns(job("db:2", "/a", "one")).spec))
+        assertThat(JobChanges.between(old, new StandIns(job("db:2", "/a", "one"), text -> false).spec))
                 .containsExactly("config of task db");
     }
 }

@@ -18,7 +18,7 @@ class StandInsTest {
                    {'Type': 'script', 'Interval': 10000000000, 'Timeout': 9000000000},
                    {'Type': 'tcp', 'Interval': 10000000000, 'Timeout': 1000000000}]}]}""");
 
-        assertThat(new StandIns(job).spec.json().findValues("Timeout"))
+        assertThat(new StandIns(job, text -> false).spec.json().findValues("Timeout"))
                 .map(nanos -> Duration.ofNanos(nanos.asLong()).toSeconds())
                 .containsExactly(5L, 9L, 1L);
     }
@@ -31,7 +31,8 @@ class StandInsTest {
                  'Services': [{'Name': 'api', 'PortLabel': 'web', 'Checks': [{'Expose': true, 'PortLabel': 'health'}],
                    'Connect': {'SidecarService': {'Proxy': {'LocalServicePort': 8080, 'Config': {'envoy_prometheus_bind_addr': '0.0.0.0:9102'}}}}}]}""");
 
-        assertThat(Texts.in(new StandIns(job).spec.json().findPath("args")).skip(1))
+        assertThat(Texts.in(new StandIns(job, text -> false).spec.json().findPath("args"))
+                        .skip(1))
                 .containsExactly("NOMAD_PORT_web:", "8080:");
     }
 }

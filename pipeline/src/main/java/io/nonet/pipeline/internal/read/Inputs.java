@@ -23,7 +23,13 @@ record Inputs(List<String> asked, List<String> lacking) {
     /** One for each kind, always in the same order. */
     static List<Inputs> of(AdaptedJob job) {
         AdaptedJob withNothing = new AdaptedJob(
-                job.file().withNeeds(JobNeeds.NONE), job.spec(), Substitutes.NONE, List.of(), job.model());
+                job.file().withNeeds(JobNeeds.NONE),
+                job.spec(),
+                Substitutes.NONE,
+                List.of(),
+                job.model(),
+                job.spec(),
+                List.of());
         Map<String, Boolean> ports = new TreeMap<>();
         new References(job.spec(), "")
                 .portVariables()

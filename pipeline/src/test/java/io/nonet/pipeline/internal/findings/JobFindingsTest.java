@@ -24,6 +24,7 @@ import io.nonet.reports.model.JobReport.Status;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TestingResults;
@@ -62,8 +63,12 @@ class JobFindingsTest {
             }
             """;
 
-    private static final Advice ONE_AT_A_TIME =
-            new Advice("update", "Why.", "group \"web\" {\n  update {\n    max_parallel = 1\n  }\n}", Optional.empty(), Optional.empty());
+    private static final Advice ONE_AT_A_TIME = new Advice(
+            "update",
+            "Why.",
+            "group \"web\" {\n  update {\n    max_parallel = 1\n  }\n}",
+            Optional.empty(),
+            Optional.empty());
 
     private TestingRepository repository;
 
@@ -284,7 +289,7 @@ class JobFindingsTest {
     }
 
     private static TrialResult ended(Verdict verdict, JobTried... results) {
-        return new TrialResult(verdict, "It has ended.", List.of(results), List.of());
+        return new TrialResult(verdict, "It has ended.", List.of(results), List.of(), Substitutes.NONE, List.of());
     }
 
     private JobReport report(String accept, TrialResult result) {

@@ -218,7 +218,12 @@ final class FixTrials {
                                 .collect(Collectors.joining());
         return Diagnoser.complete(
                 new TrialResult(
-                        Verdict.FAILED, reason, List.copyOf(all.values()), result.warnings(), result.substitutes()),
+                        Verdict.FAILED,
+                        reason,
+                        List.copyOf(all.values()),
+                        result.warnings(),
+                        result.substitutes(),
+                        List.of()),
                 List.of());
     }
 
