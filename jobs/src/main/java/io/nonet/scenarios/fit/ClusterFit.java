@@ -266,7 +266,7 @@ public final class ClusterFit {
         List<Obstacle> found = new ArrayList<>();
         for (AdaptedJob job : jobs) {
             String prefix = jobs.size() == 1 ? "" : job.file().name() + ": ";
-            job.obstacleList(topology).all().forEach(obstacle -> found.add(obstacle.prefixed(prefix)));
+            job.obstacles(topology).all().forEach(obstacle -> found.add(obstacle.prefixed(prefix)));
             if (!job.refusals(topology).isEmpty()) {
                 continue;
             }

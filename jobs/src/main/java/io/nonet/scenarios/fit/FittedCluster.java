@@ -15,10 +15,6 @@ public record FittedCluster(Topology topology, List<String> assumed, ObstacleLis
         assumed = List.copyOf(assumed);
     }
 
-    public FittedCluster(Topology topology, List<String> assumed, List<String> unmet) {
-        this(topology, assumed, ObstacleList.ofTexts(unmet));
-    }
-
     /** Why jobs cannot run on it, in words; empty if they can. */
     public List<String> unmet() {
         return obstacles.texts();

@@ -439,13 +439,11 @@ public record AdaptedJob(
                         .toList();
     }
 
-    /** All that keeps it from running on a cluster of this topology, each with a remedy. Its placement is not among that. */
-    public List<String> obstacles(Topology topology) {
-        return obstacleList(topology).texts();
-    }
-
-    /** The same as values, whose type is not part of the API. */
-    public ObstacleList obstacleList(Topology topology) {
+    /**
+     * All that keeps it from running on a cluster of this topology, each with a remedy. Its placement is not among that. The type of the
+     * result is not part of the API.
+     */
+    public ObstacleList obstacles(Topology topology) {
         List<Obstacle> refusals = refusals(topology);
         if (!refusals.isEmpty()) {
             return new ObstacleList(refusals);
@@ -507,12 +505,7 @@ public record AdaptedJob(
                         refusal);
     }
 
-    /** The refusal of a job, for these reasons. */
-    public JobFileException refusal(List<String> reasons) {
-        return refusal(ObstacleList.ofTexts(reasons));
-    }
-
-    /** The same for values, whose type is not part of the API. */
+    /** The refusal of a job for these reasons, whose type is not part of the API. */
     public JobFileException refusal(ObstacleList reasons) {
         return new JobFileException(
                 Obstacle.listing(file.name() + ": job " + spec.id() + " cannot run:", reasons.all()));

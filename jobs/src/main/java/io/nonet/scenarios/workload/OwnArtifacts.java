@@ -6,6 +6,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
@@ -86,12 +87,12 @@ final class OwnArtifacts {
     static void requireAllUsed(AdaptedJob job, List<AdaptedJob> together) {
         JobSource.reading(job.file()).builds().artifacts().forEach((name, file) -> {
             if (!job.substitutes().standIns() && together.stream().noneMatch(other -> downloads(other, file))) {
-                throw job.refusal(List.of("no artifact or jar_path has '" + name
+                throw job.refusal(ObstacleList.ofTexts(List.of("no artifact or jar_path has '" + name
                                 + "' in its name, so nothing would run " + file.getFileName() + "; its artifacts are "
                                 + artifacts(job)
                                         .map(TaskBlock.Artifact::fileName)
                                         .distinct()
-                                        .toList()))
+                                        .toList())))
                         .without(GivenValues.redaction(job.file()));
             }
         });

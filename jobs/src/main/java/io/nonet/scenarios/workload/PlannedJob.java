@@ -114,7 +114,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         cluster.timeline().keepSecret(GivenValues.toHide(file));
         Topology topology = cluster.topology();
         Story story = new Story(cluster.timeline());
-        ObstacleList obstacles = job.obstacleList(topology);
+        ObstacleList obstacles = job.obstacles(topology);
         if (!obstacles.all().isEmpty()) {
             throw job.refusal(obstacles);
         }

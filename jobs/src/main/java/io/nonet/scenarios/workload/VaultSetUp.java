@@ -10,6 +10,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.KeptData;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.values.Texts;
@@ -84,7 +85,7 @@ final class VaultSetUp {
                 new ArrayList<>(Obstacles.ofMissing(secrets.missing(engines, secret -> secret.read(vault))));
         obstacles.addAll(new VaultPolicies(cluster, engines, needs.policies(), given.keySet()).provide(fitted));
         if (!obstacles.isEmpty()) {
-            throw job.refusal(obstacles);
+            throw job.refusal(ObstacleList.ofTexts(obstacles));
         }
         return missing;
     }

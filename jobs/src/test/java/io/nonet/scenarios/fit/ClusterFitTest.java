@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.AdaptedJob;
@@ -33,7 +34,7 @@ class ClusterFitTest {
                 "'Datacenters': ['dc1'], 'Region': 'global'",
                 "'Count': 3, " + needs("attr.kernel.name", "=", "linux")));
 
-        assertThat(fitted).isEqualTo(new FittedCluster(NINE, List.of(), List.of()));
+        assertThat(fitted).isEqualTo(new FittedCluster(NINE, List.of(), new ObstacleList(List.of())));
     }
 
     @Test

@@ -27,7 +27,7 @@ class AdaptedJobTest {
             'Tasks': [{'Driver': 'qemu'}]                                  | qemu
             'Tasks': [{'Artifacts': [{'GetterSource': 'https://a.test/b'}]}] | offline""", quoteCharacter = '`')
     void namesWhatKeepsItFromRunning(String part, String words) {
-        assertThat(adapted(JobNeeds.NONE, part).obstacles(OFFLINE))
+        assertThat(adapted(JobNeeds.NONE, part).obstacles(OFFLINE).texts())
                 .singleElement()
                 .asString()
                 .contains(words);
@@ -39,7 +39,7 @@ class AdaptedJobTest {
         JobSpec spec =
                 TestingJob.job("{'Name': 'main', 'Tasks': [{'Name': 'main', 'Driver': 'qemu', 'Artifacts': [{}]}]}");
 
-        assertThat(AdaptedJob.of(file, any -> spec).obstacles(OFFLINE))
+        assertThat(AdaptedJob.of(file, any -> spec).obstacles(OFFLINE).texts())
                 .satisfiesExactly(
                         driver -> assertThat(driver).contains("line 2", "qemu"),
                         artifact -> assertThat(artifact).contains("line 3", "artifact"));
@@ -49,19 +49,22 @@ class AdaptedJobTest {
     void acceptsSupportedFeatures() {
         assertThat(adapted(JobNeeds.NONE, """
                 'Networks': [{'Mode': 'bridge'}], 'Volumes': {'data': {'Type': 'host'}},
-                'Services': [{'Connect': {'Native': true}}], 'Tasks': [{'Vault': null, 'Resources': {'Devices': null}}]""").obstacles(OFFLINE)).isEmpty();
+                'Services': [{'Connect': {'Native': true}}], 'Tasks': [{'Vault': null, 'Resources': {'Devices': null}}]""").obstacles(OFFLINE).texts()).isEmpty();
     }
 
     @Test
     void onlyConsulServicesNeedConsul() {
         Topology nomadAlone = Topology.builder().consul(false).build();
 
-        assertThat(adapted(JobNeeds.NONE, "'Services': [{'Name': 'www'}]").obstacles(nomadAlone))
+        assertThat(adapted(JobNeeds.NONE, "'Services': [{'Name': 'www'}]")
+                        .obstacles(nomadAlone)
+                        .texts())
                 .singleElement()
                 .asString()
                 .contains("www");
         assertThat(adapted(JobNeeds.NONE, "'Services': [{'Name': 'www', 'Provider': 'nomad'}]")
-                        .obstacles(nomadAlone))
+                        .obstacles(nomadAlone)
+                        .texts())
                 .isEmpty();
     }
 
@@ -85,8 +88,8 @@ class AdaptedJobTest {
                   'Config': {'image': 'a', 'privileged': true, 'cap_add': ['ALL'], 'devices': [{}], 'logging': [{}], 'volumes': ['/a:/b']}}]""");
         JsonNode settings = job.spec().json().at("/TaskGroups/0/Tasks/0/Config");
 
-        assertThat(job.obstacles(Topology.nineNodes())).hasSize(1);
-        assertThat(job.obstacles(OFFLINE)).isEmpty();
+        assertThat(job.obstacles(Topology.nineNodes()).texts()).hasSize(1);
+        assertThat(job.obstacles(OFFLINE).texts()).isEmpty();
         assertThat(settings.fieldNames()).toIterable().containsExactlyInAnyOrder("image", "command", "args", "volumes");
         assertThat(settings.at("/args/0").asText()).isEqualTo("SIGTERM,SIGUSR1");
         assertThat(job.spec().json().at("/TaskGroups/0/ShutdownDelay").asInt()).isEqualTo(5);
@@ -100,11 +103,11 @@ class AdaptedJobTest {
 
         AdaptedJob job = adapted(JobNeeds.NONE.withStandIns(), group);
 
-        assertThat(adapted(JobNeeds.NONE, group).obstacles(OFFLINE))
+        assertThat(adapted(JobNeeds.NONE, group).obstacles(OFFLINE).texts())
                 .singleElement()
                 .asString()
                 .contains("53");
-        assertThat(job.obstacles(OFFLINE)).isEmpty();
+        assertThat(job.obstacles(OFFLINE).texts()).isEmpty();
         assertThat(job.spec().json().toString()).doesNotContain("db.example", "https", "TLSSkipVerify");
         assertThat(job.substitutes().madeUp()).hasSize(3);
     }

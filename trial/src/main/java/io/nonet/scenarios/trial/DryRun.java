@@ -20,7 +20,6 @@ import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.rules.WithoutRound;
 import io.nonet.trial.internal.run.FileChoice;
-import io.nonet.trial.internal.suspect.Suspicions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,30 +54,13 @@ public record DryRun(
         suspicions = List.copyOf(suspicions);
     }
 
-    /** One without suspicions. */
-    public DryRun(
-            String file,
-            Optional<String> job,
-            Optional<FittedCluster> cluster,
-            List<String> missing,
-            Substitutes substitutes,
-            List<String> notes,
-            List<Advice> advice) {
-        this(file, job, cluster, ObstacleList.ofTexts(missing), substitutes, notes, advice, List.of());
-    }
-
     /**
      * Examines a file.
      *
      * @param machine any that has the topology's version of Nomad
      * @param fit finds or checks the cluster of a job
+     * @param suspect finds the suspicions of a job on its cluster; it may know more than the file, such as its images
      */
-    public static DryRun of(
-            JobFile file, Machine machine, Topology topology, Function<List<AdaptedJob>, FittedCluster> fit) {
-        return of(file, machine, topology, fit, Suspicions.OF_FILE::of);
-    }
-
-    /** The same for a caller that knows more than the file, such as its images, and finds the suspicions of a job on its cluster. */
     public static DryRun of(
             JobFile file,
             Machine machine,
@@ -129,12 +111,7 @@ public record DryRun(
                 suspect.apply(job, cluster.topology()));
     }
 
-    /** That of a file that cannot be read. */
-    public static DryRun refused(String file, String reason) {
-        return refused(file, Obstacle.of(reason));
-    }
-
-    /** The same for a value, whose type is not part of the API. */
+    /** That of a file that cannot be read. The type of the reason is not part of the API. */
     public static DryRun refused(String file, Obstacle reason) {
         return new DryRun(
                 file,

@@ -89,7 +89,7 @@ public final class References {
         return List.copyOf(caveats);
     }
 
-    /** The variables without a value among {@linkplain #caveats such texts}. Released types keep them only in that form. */
+    /** The variables without a value among {@linkplain #caveats such texts}. The texts are all that is kept of them. */
     public static List<String> withoutValue(List<String> caveats) {
         return caveats.stream()
                 .flatMap(text -> WITHOUT_VALUE.matcher(text).results())

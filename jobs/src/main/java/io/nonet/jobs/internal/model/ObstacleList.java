@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** All that keeps jobs from running. The released types take and give it as texts, too. */
+/** All that keeps jobs from running. */
 public record ObstacleList(List<Obstacle> all) {
     /** Keeps the first of those that have the same text. */
     public ObstacleList {

@@ -2,7 +2,7 @@ package io.nonet.jobs.internal.standin;
 
 import io.nonet.jobs.internal.model.TaskBlock;
 
-/** The words for some of what Nonet makes up. Released types keep that only as texts, so whoever asks for it needs the same words. */
+/** The words for some of what Nonet makes up. {@code Substitutes} has only these texts, so whoever asks for it needs the same words. */
 public final class MadeUp {
     public static final String HCL1 = "the old parser for HCL 1, which Nomad 1.9 has dropped";
 

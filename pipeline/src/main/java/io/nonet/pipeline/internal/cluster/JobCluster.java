@@ -99,7 +99,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
                 fitted.assumed().stream()
                         .map(line -> Parser.withoutSecrets(jobs, line))
                         .toList(),
-                List.of());
+                new ObstacleList(List.of()));
     }
 
     /**
@@ -118,7 +118,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
                 }
             }
         }
-        return new FittedCluster(topology, List.of(), List.of());
+        return new FittedCluster(topology, List.of(), new ObstacleList(List.of()));
     }
 
     /** Old versions never run beside the new ones, so they count only if they need something more. */

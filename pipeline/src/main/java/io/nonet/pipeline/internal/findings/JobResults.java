@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.findings;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.junit.Story;
 import io.nonet.observe.VisibleText;
@@ -103,7 +104,8 @@ public final class JobResults {
     public synchronized void refused(JobEntry entry, Refusal refusal) {
         if (repository.isEmpty()) {
             dryRuns.put(
-                    entry.name(), List.of(DryRun.refused(entry.files().get(0).toString(), Story.reason(refusal))));
+                    entry.name(),
+                    List.of(DryRun.refused(entry.files().get(0).toString(), Obstacle.of(Story.reason(refusal)))));
         }
         add(entry, () -> findings(entry, List.of()).refused(refusal));
     }

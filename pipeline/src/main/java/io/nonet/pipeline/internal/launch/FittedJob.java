@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.topology.Topology;
@@ -23,7 +24,7 @@ public record FittedJob(ReadJob job, ParsedJobs parsed, FittedCluster cluster, F
         return new FittedJob(
                 new ReadJob(job.entry(), job.request(), job.cluster().launchedAs(topology), job.notChecked()),
                 parsed,
-                new FittedCluster(topology, cluster.assumed(), List.of()),
+                new FittedCluster(topology, cluster.assumed(), new ObstacleList(List.of())),
                 command);
     }
 }

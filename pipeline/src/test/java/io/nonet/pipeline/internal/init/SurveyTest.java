@@ -3,6 +3,8 @@ package io.nonet.pipeline.internal.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.render.Program;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.pipeline.internal.host.Host;
@@ -34,8 +36,15 @@ class SurveyTest {
     private boolean mayRender = true;
 
     private static final String ODD = "-a b'$(touch ran)[1]/";
-    private static final DryRun SOUND =
-            new DryRun("", Optional.empty(), Optional.empty(), List.of(), Substitutes.NONE, List.of(), List.of());
+    private static final DryRun SOUND = new DryRun(
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            new ObstacleList(List.of()),
+            Substitutes.NONE,
+            List.of(),
+            List.of(),
+            List.of());
 
     private Path folder;
     private Map<String, String> environment;
@@ -50,7 +59,7 @@ class SurveyTest {
     @Test
     void namesEachJobOnceAndAcceptsOnlyWhatItFound() throws IOException {
         String error = "Failed to parse:\na/web.nomad:4,3-9: Unsupported argument; An argument named \"x\"";
-        nomad = file -> file.name().startsWith("a/") ? DryRun.refused("", error) : SOUND;
+        nomad = file -> file.name().startsWith("a/") ? DryRun.refused("", Obstacle.of(error)) : SOUND;
         for (String name :
                 List.of("a/web.nomad", "b/web.nomad", "b/web.nomad.j2", "db/conf/nomad.job", "new-jobs.nomad")) {
             write(name, job(""));
@@ -175,7 +184,7 @@ class SurveyTest {
     @ValueSource(ints = {0, 1})
     void aTemplateGetsNoSecretFromTheEnvironmentAndPutsNoneIntoTheFile(int exitCode) throws IOException {
         program("jinja2", "env >seen; echo hunter2; exit " + exitCode);
-        nomad = file -> DryRun.refused("", "web:1,1-2: Unknown variable; There is no \"hunter2\"");
+        nomad = file -> DryRun.refused("", Obstacle.of("web:1,1-2: Unknown variable; There is no \"hunter2\""));
         write("web.nomad.j2", job("count = {{ n }}"));
 
         assertThat(init().text()).contains("accept:").doesNotContain("hunter2");

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** What a user should know about a job, by its file alone. */
 public final class DryRunNotes {
-    /** Begins the notes about services of other jobs. A released dry run keeps its notes only as texts. */
+    /** Begins the notes about services of other jobs. A dry run keeps its notes only as texts. */
     public static final String LOOKUP = "it looks up the service ";
 
     private DryRunNotes() {}
