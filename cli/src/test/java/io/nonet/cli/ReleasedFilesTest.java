@@ -104,7 +104,8 @@ class ReleasedFilesTest {
             run.observations().all().forEach(file::seen);
         }
 
-        assertThat(run.complete()).isTrue();
+        assertThat(run.cutOffAtLine()).isEmpty();
+        assertThat(run.observations().finished()).isPresent();
         List<String> released = released(sample).lines().toList();
         List<String> now = Files.readAllLines(copy);
         assertThat(now).hasSameSizeAs(released);

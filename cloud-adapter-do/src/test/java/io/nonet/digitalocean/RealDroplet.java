@@ -1,6 +1,5 @@
 package io.nonet.digitalocean;
 
-import java.util.Optional;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -20,6 +19,7 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.config.MachineFiles;
 import io.nonet.topology.pki.ClusterSecrets;
+import io.nonet.topology.pki.SecretsIssuer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -112,10 +113,15 @@ final class RealDroplet {
         OperatorKey key = OperatorKey.read(Path.of(arguments[1]));
         SshAddress ssh = new SshAddress("127.0.0.1", Integer.parseInt(arguments[0]));
         try (SshAccess access = new SshAccess(key, folder.resolve("known_hosts"), true)) {
-            RealDroplet droplet =
-                    new RealDroplet(new SshMachine(TOPOLOGY, NODE, ADDRESS, new SshLink(access, ssh), on -> {
+            RealDroplet droplet = new RealDroplet(new SshMachine(
+                    TOPOLOGY,
+                    NODE,
+                    ADDRESS,
+                    new SshLink(access, ssh),
+                    on -> {
                         throw new IllegalStateException("nobody switches its power");
-                    }, Optional.empty()));
+                    },
+                    Optional.empty()));
             try {
                 droplet.isSetUp(new MachineSetUp(new UploadedPrograms(new Folder(programs), folder)));
                 droplet.runsATaskOfEachDriver();
@@ -176,7 +182,7 @@ final class RealDroplet {
                 Subnet.parse("10.80.1.0/24"),
                 Map.of("consul-0", "10.80.1.2", "nomad-server-0", "10.80.1.3", NODE.name(), ADDRESS));
         ClusterSecrets secrets =
-                ClusterSecrets.generate(TOPOLOGY, addresses, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC());
+                new SecretsIssuer(TOPOLOGY, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC()).issue(addresses);
         List<MachineFile> files = new ArrayList<>(MachineFiles.render(TOPOLOGY, NODE, addresses, secrets));
         for (String server : List.of("consul-0", "nomad-server-0")) {
             var identity = secrets.of(TOPOLOGY.node(server));

@@ -282,17 +282,8 @@ public final class Operations {
 
     /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */
     public void awaitVotes() {
-        awaitVotesWithin(this::forAVote);
-    }
-
-    /** The same with a time limit. */
-    public void awaitVotes(Duration limit) {
-        awaitVotesWithin(system -> limit);
-    }
-
-    private void awaitVotesWithin(Function<AgentSystem, Duration> limit) {
         Parallel.forEach(AgentSystem.all(cluster), system -> procedure
-                .lastProblem(limit.apply(system), () -> missingVote(system), () -> false)
+                .lastProblem(forAVote(system), () -> missingVote(system), () -> false)
                 .ifPresent(procedure::warn));
     }
 

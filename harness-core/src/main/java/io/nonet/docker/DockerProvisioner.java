@@ -403,15 +403,6 @@ public final class DockerProvisioner implements Provisioner {
         return ClusterResources.destroy(docker(), cluster);
     }
 
-    /**
-     * Checks that a cluster of this topology can be launched here, without creating anything.
-     *
-     * @throws EnvironmentUnusableException if not; lists everything that is missing
-     */
-    public void check(Topology topology) {
-        preflight().check(topology);
-    }
-
     /** Checks all that a cluster of this topology needs. If this process cannot check the kernel, a temporary container does. */
     public List<Requirement> requirements(Topology topology) {
         return preflight().requirementsWithProbe(topology);

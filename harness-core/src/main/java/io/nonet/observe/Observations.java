@@ -1,9 +1,7 @@
 package io.nonet.observe;
 
-import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.LeaderChanged;
-import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observation.RunFinished;
 import java.util.List;
 import java.util.Optional;
@@ -36,17 +34,6 @@ public record Observations(List<TimedObservation<?>> all) {
         return new Observations(all.stream()
                 .filter(seen -> seen.nanos() >= fromNanos && seen.nanos() <= toNanos)
                 .toList());
-    }
-
-    public List<TimedObservation<Check>> failedChecks() {
-        return ofType(Check.class).stream()
-                .filter(seen -> !seen.observation().passed())
-                .toList();
-    }
-
-    /** The requests of clients, in the order in which they ended. */
-    public List<TimedObservation<Request>> requests() {
-        return ofType(Request.class);
     }
 
     /** The stages of one fault; empty if there is none with this id. */

@@ -17,9 +17,4 @@ public record RecordedRun(RunStarted started, Observations observations, Optiona
         requireNonNull(observations, "observations");
         requireNonNull(cutOffAtLine, "cutOffAtLine");
     }
-
-    /** Whether the run has finished; if not, the harness was killed or is still running. */
-    public boolean complete() {
-        return cutOffAtLine.isEmpty() && observations.finished().isPresent();
-    }
 }

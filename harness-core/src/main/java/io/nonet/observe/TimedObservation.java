@@ -2,7 +2,6 @@ package io.nonet.observe;
 
 import static java.util.Objects.requireNonNull;
 
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -15,10 +14,5 @@ public record TimedObservation<T extends Observation>(Instant time, long nanos, 
     public TimedObservation {
         requireNonNull(time, "time");
         requireNonNull(observation, "observation");
-    }
-
-    /** The time since the start of the run. */
-    public Duration sinceStart() {
-        return Duration.ofNanos(nanos);
     }
 }

@@ -6,6 +6,7 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.pki.ClusterSecrets;
+import io.nonet.topology.pki.SecretsIssuer;
 import java.io.ByteArrayInputStream;
 import java.security.KeyStore;
 import java.time.Clock;
@@ -54,11 +55,8 @@ class BrowserCertificateTest {
 
     private static Access access() {
         Topology topology = Topology.nineNodes();
-        ClusterSecrets secrets = ClusterSecrets.generate(
-                topology,
-                Addresses.assign(topology, Subnet.parse("10.83.7.0/24")),
-                ClusterSecrets.DEFAULT_LIFETIME,
-                Clock.systemUTC());
+        ClusterSecrets secrets = new SecretsIssuer(topology, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC())
+                .issue(Addresses.assign(topology, Subnet.parse("10.83.7.0/24")));
         return new Access(secrets.caCertificatePem(), secrets.operator());
     }
 }

@@ -11,6 +11,7 @@ import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Timeline;
 import java.time.Clock;
 import java.time.Duration;
@@ -130,7 +131,7 @@ class StoryTest {
                         () -> story.check("it is wet", () -> assertThat("dry").isEqualTo("wet")))
                 .isInstanceOf(AssertionError.class);
 
-        assertThat(timeline.snapshot().failedChecks()).singleElement().satisfies(seen -> assertThat(
+        assertThat(failedChecks()).singleElement().satisfies(seen -> assertThat(
                         seen.observation().actual())
                 .hasValueSatisfying(actual -> assertThat(actual).contains("dry")));
     }
@@ -142,7 +143,7 @@ class StoryTest {
                 }))
                 .isInstanceOf(ConditionTimeoutException.class);
 
-        assertThat(timeline.snapshot().failedChecks()).hasSize(1);
+        assertThat(failedChecks()).hasSize(1);
     }
 
     @Test
@@ -178,7 +179,7 @@ class StoryTest {
         assertThat(timeline.snapshot().values(Measurement.class))
                 .singleElement()
                 .satisfies(measurement -> assertThat(measurement.value()).isEqualTo(1.5));
-        assertThat(timeline.snapshot().failedChecks()).isEmpty();
+        assertThat(failedChecks()).isEmpty();
     }
 
     @Test
@@ -188,7 +189,7 @@ class StoryTest {
                 .hasMessageContainingAll("drought", "three halves", "1.501 s");
 
         assertThat(timeline.snapshot().values(Measurement.class)).hasSize(1);
-        assertThat(timeline.snapshot().failedChecks()).hasSize(1);
+        assertThat(failedChecks()).hasSize(1);
     }
 
     @Test
@@ -241,5 +242,11 @@ class StoryTest {
 
     private static String reasonOf(ThrowingCallable wait) {
         return Story.reason(catchThrowableOfType(ConditionTimeoutException.class, wait));
+    }
+
+    private List<TimedObservation<Check>> failedChecks() {
+        return timeline.snapshot().ofType(Check.class).stream()
+                .filter(seen -> !seen.observation().passed())
+                .toList();
     }
 }

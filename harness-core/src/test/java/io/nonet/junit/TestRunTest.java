@@ -52,7 +52,8 @@ class TestRunTest {
         run.finish(new AssertionError("wrong"));
         RecordedRun recorded = RunFileReader.read(run.folder().runFile());
 
-        assertThat(recorded.complete()).isTrue();
+        assertThat(recorded.cutOffAtLine()).isEmpty();
+        assertThat(recorded.observations().finished()).isPresent();
         assertThat(recorded.observations().finished()).hasValueSatisfying(finished -> {
             assertThat(finished.verdict()).isEqualTo(Verdict.FAILED);
             assertThat(finished.reason()).isEqualTo("wrong");

@@ -70,16 +70,18 @@ class RunFileDocumentTest {
             run.observations().all().forEach(copy::seen);
         }
         assertThat(folder.resolve("copy.json")).hasContent(example());
-        assertThat(run.complete()).isTrue();
+        assertThat(run.cutOffAtLine()).isEmpty();
+        assertThat(run.observations().finished()).isPresent();
     }
 
     @Test
     void theExampleOpensAfterAnEditorSavedIt(@TempDir Path folder) throws IOException {
         String saved = "\uFEFF" + example().replace("\n", "\r\n") + "\r\n";
 
-        assertThat(RunFileReader.read(Files.writeString(folder.resolve("run.json"), saved))
-                        .complete())
-                .isTrue();
+        RecordedRun run = RunFileReader.read(Files.writeString(folder.resolve("run.json"), saved));
+
+        assertThat(run.cutOffAtLine()).isEmpty();
+        assertThat(run.observations().finished()).isPresent();
     }
 
     @Test

@@ -57,7 +57,7 @@ class RunFileTest {
         assertThat(run.observations().all()).isEqualTo(written);
         assertThat(run.started()).isEqualTo(Samples.STARTED);
         assertThat(run.cutOffAtLine()).isEmpty();
-        assertThat(run.complete()).isTrue();
+        assertThat(run.observations().finished()).isPresent();
     }
 
     @Test
@@ -179,7 +179,7 @@ class RunFileTest {
             RecordedRun run = RunFileReader.read(path);
             assertThat(run.cutOffAtLine()).as("cut at byte %d", length).hasValue(3);
             assertThat(run.observations().all()).hasSize(2);
-            assertThat(run.complete()).isFalse();
+            assertThat(run.observations().finished()).isEmpty();
         }
     }
 
@@ -188,24 +188,22 @@ class RunFileTest {
         write(Samples.timed(Samples.STARTED, new RunFinished(Verdict.FAILED, "x")));
         Files.writeString(path, Files.readString(path).stripTrailing());
         assertThat(RunFileReader.read(path).cutOffAtLine()).isEmpty();
-        assertThat(RunFileReader.read(path).complete()).isTrue();
+        assertThat(RunFileReader.read(path).observations().finished()).isPresent();
     }
 
     @Test
     void isIncompleteWithoutRunFinished() {
         write(Samples.timed(Samples.STARTED));
-        assertThat(RunFileReader.read(path).complete()).isFalse();
+        assertThat(RunFileReader.read(path).observations().finished()).isEmpty();
     }
 
     @Test
     void namesAnInvalidLine() throws IOException {
         write(Samples.timed(Samples.STARTED, LINE));
         Files.writeString(path, Files.readString(path) + "{\"time\":\n" + "{}\n");
-        assertThatThrownBy(() -> RunFileReader.read(path)).isInstanceOfSatisfying(RunFileException.class, e -> {
-            assertThat(e.file()).isEqualTo(path);
-            assertThat(e.line()).hasValue(3);
-            assertThat(e).hasMessageContaining(path + ", line 3: ");
-        });
+        assertThatThrownBy(() -> RunFileReader.read(path))
+                .isInstanceOf(RunFileException.class)
+                .hasMessageStartingWith(path + ", line 3: ");
     }
 
     static Stream<Arguments> impossible() {

@@ -28,7 +28,7 @@ class TimelineTest {
         nanoTime.addAndGet(250);
         assertThat(timeline.record(BOOT)).isEqualTo(new TimedObservation<>(Samples.TIME, 250, BOOT));
         assertThat(timeline.nanos()).isEqualTo(250);
-        assertThat(timeline.snapshot().all().get(0).sinceStart()).isEqualTo(Duration.ofNanos(250));
+        assertThat(timeline.snapshot().all().get(0).nanos()).isEqualTo(250);
     }
 
     @Test
@@ -87,12 +87,28 @@ class TimelineTest {
     @Test
     void filtersByContent() {
         var leader = new LeaderChanged(ClusterSystem.NOMAD, Optional.empty(), Optional.empty(), Optional.empty());
-        var injected = new Fault("f1", "kill", List.of(), FaultStage.INJECTED, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        var injected = new Fault(
+                "f1",
+                "kill",
+                List.of(),
+                FaultStage.INJECTED,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         var failed = Check.of("a leader is there", false, "one", "none");
         for (Observation each : List.of(
                 leader,
                 injected,
-                new Fault("f2", "kill", List.of(), FaultStage.INJECTED, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+                new Fault(
+                        "f2",
+                        "kill",
+                        List.of(),
+                        FaultStage.INJECTED,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
                 failed,
                 Check.of("all is well", true, "yes", "yes"))) {
             timeline.record(each);
@@ -101,8 +117,8 @@ class TimelineTest {
         assertThat(all.leaders(ClusterSystem.NOMAD)).hasSize(1);
         assertThat(all.leaders(ClusterSystem.CONSUL)).isEmpty();
         assertThat(all.fault("f1")).extracting(TimedObservation::observation).containsExactly(injected);
-        assertThat(all.failedChecks()).extracting(TimedObservation::observation).containsExactly(failed);
-        assertThat(all.requests()).isEmpty();
+        assertThat(all.values(Check.class)).hasSize(2).startsWith(failed);
+        assertThat(all.ofType(Observation.Request.class)).isEmpty();
         assertThat(all.finished()).isEmpty();
 
         timeline.record(new RunFinished(Verdict.FAILED, "a leader is there"));

@@ -30,15 +30,4 @@ public enum ReportFormat {
             case OPEN_TEST_REPORTING -> OpenTestReport.write(List.of(run), List.of());
         };
     }
-
-    /** The name of such a report beside its run file. */
-    public String fileName() {
-        return switch (this) {
-            case HTML -> "report.html";
-            case JSON -> "summary.json";
-            case MD -> "summary.md";
-            case JUNIT -> "junit.xml";
-            case OPEN_TEST_REPORTING -> "open-test-report.xml";
-        };
-    }
 }

@@ -13,13 +13,6 @@ import java.util.Locale;
  * @param suspicionMultiplier for how many of these intervals a suspected member can prove that it is alive
  */
 public record GossipSettings(Duration probeInterval, int suspicionMultiplier) {
-    /** {@code DefaultLANConfig}, which Consul uses among all agents of a datacenter. */
-    public static final GossipSettings LAN = new GossipSettings(Duration.ofSeconds(1), 4);
-    /**
-     * {@code DefaultWANConfig}, which Nomad always uses among its servers ({@code DefaultConfig} in {@code nomad/config.go}).
-     */
-    public static final GossipSettings WAN = new GossipSettings(Duration.ofSeconds(5), 6);
-
     /** The longest time until gossip among a system's agents reports an unreachable member as failed. */
     public static Bound failureSeen(AgentSystem system) {
         AgentTimers timers = system.timers(system.gossiping());

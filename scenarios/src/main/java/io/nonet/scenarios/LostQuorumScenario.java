@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * all servers vote.
  *
  * <p>The same rules hold for Consul and Nomad. Nomad's servers gossip with the settings for wide area networks, and take more than half a
- * minute to report the first server as failed ({@link GossipSettings#WAN}).
+ * minute to report the first server as failed ({@code DefaultWANConfig} of {@code hashicorp/memberlist}).
  */
 @NonetTest
 @Scenario(

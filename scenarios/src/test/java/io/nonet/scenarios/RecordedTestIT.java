@@ -71,7 +71,8 @@ class RecordedTestIT {
         RecordedRun run = run("passes");
 
         assertThat(verdict(run)).isEqualTo(Verdict.PASSED);
-        assertThat(run.complete()).isTrue();
+        assertThat(run.cutOffAtLine()).isEmpty();
+        assertThat(run.observations().finished()).isPresent();
         assertThat(folder("passes")).isDirectoryNotContaining(file -> !file.endsWith("run.json"));
     }
 

@@ -208,8 +208,12 @@ class ShapedClusterIT {
 
     @Test
     void aDatacenterCanBeCutOff(Cluster cluster) {
-        try (Injection cut = Chaos.on(cluster)
-                .inject(NetworkFault.refuse(Partition.isolateDatacenter(cluster.topology(), "east")))) {
+        List<NodeSpec> east = cluster.topology().nodesIn("east");
+        List<NodeSpec> others = cluster.topology().nodes().stream()
+                .filter(node -> !east.contains(node))
+                .toList();
+
+        try (Injection cut = Chaos.on(cluster).inject(NetworkFault.refuse(Partition.split(east, others)))) {
             cut.awaitEffect();
             Polling.await("a datacenter that is down", Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
                             cluster.nomad().nodes().current().stream().filter(NodeStub::isReady))

@@ -65,11 +65,6 @@ public record Subnet(int network, int prefixLength) {
         return (1 << (32 - prefixLength)) - 2;
     }
 
-    /** Whether the two networks have an address in common. */
-    public boolean overlaps(Subnet other) {
-        return overlaps(other.toString());
-    }
-
     /**
      * Whether this network has an address in common with another one, which may be public and of any size.
      *

@@ -26,11 +26,6 @@ public record Versions(String consul, String nomad) {
         requireVersion(Agent.NOMAD, nomad);
     }
 
-    /** Whether Consul has at least this minor version; a pre-release counts as the version itself. */
-    public boolean consulAtLeast(int major, int minor) {
-        return VersionNumber.of(consul).isAtLeast(major + "." + minor);
-    }
-
     /** Whether Consul's servers open one more gRPC port unless {@code ports.grpc_tls} is -1. Older versions refuse that key. */
     public boolean hasGrpcTlsPort() {
         return VersionFacts.GRPC_TLS_PORT.holdsFor(consul);

@@ -110,9 +110,8 @@ class SubnetTest {
         "192.168.0.0/24, 192.168.1.0/24, false"
     })
     void overlapIsSymmetric(String one, String other, boolean overlaps) {
-        assertThat(Subnet.parse(one).overlaps(Subnet.parse(other))).isEqualTo(overlaps);
-        assertThat(Subnet.parse(other).overlaps(Subnet.parse(one))).isEqualTo(overlaps);
         assertThat(Subnet.parse(one).overlaps(other)).isEqualTo(overlaps);
+        assertThat(Subnet.parse(other).overlaps(one)).isEqualTo(overlaps);
     }
 
     @ParameterizedTest

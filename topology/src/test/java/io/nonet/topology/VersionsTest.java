@@ -54,7 +54,7 @@ class VersionsTest {
         "0.99.0,false"
     })
     void comparesVersionsAsNumbers(String consul, boolean atLeast) {
-        assertThat(new Versions(consul, "1.4.3").consulAtLeast(1, 14)).isEqualTo(atLeast);
+        assertThat(VersionNumber.of(consul).isAtLeast("1.14")).isEqualTo(atLeast);
     }
 
     @Test

@@ -1,11 +1,9 @@
 package io.nonet.chaos.internal;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import java.util.Optional;
 
 /** The JSON form of faults, in the journal and in runs. */
 public final class FaultJson {
@@ -17,13 +15,4 @@ public final class FaultJson {
             .build();
 
     private FaultJson() {}
-
-    /** Empty if the text is damaged, or has a fault of a later release. */
-    public static <T> Optional<T> read(String json, Class<T> type) {
-        try {
-            return Optional.ofNullable(MAPPER.readValue(json, type));
-        } catch (JsonProcessingException e) {
-            return Optional.empty();
-        }
-    }
 }

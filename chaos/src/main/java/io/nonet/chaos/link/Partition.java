@@ -41,26 +41,6 @@ public record Partition(String description, Set<Way> ways) {
     }
 
     /**
-     * Cuts the nodes of one of Nomad's datacenters off from all other nodes.
-     *
-     * @throws TopologyException if there is no such datacenter, or no other
-     */
-    public static Partition isolateDatacenter(Topology topology, String datacenter) {
-        List<String> inside =
-                topology.nodesIn(datacenter).stream().map(NodeSpec::name).toList();
-        List<String> outside = topology.nodes().stream()
-                .map(NodeSpec::name)
-                .filter(name -> !inside.contains(name))
-                .toList();
-        if (outside.isEmpty()) {
-            throw new TopologyException("datacenter", "one of several", datacenter)
-                    .saying("all nodes are in " + datacenter
-                            + ", so there is nothing to cut it off from. Give a group another datacenter.");
-        }
-        return split(List.of(inside, outside));
-    }
-
-    /**
      * Separates all sides from each other, in both directions.
      *
      * @throws TopologyException if there are fewer than two sides, a side is empty, or a node is on two of them

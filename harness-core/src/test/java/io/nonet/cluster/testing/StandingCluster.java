@@ -12,6 +12,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.pki.ClusterSecrets;
+import io.nonet.topology.pki.SecretsIssuer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -21,11 +22,9 @@ import java.util.function.LongSupplier;
 /** A running cluster of nine nodes, on machines that a test provides. */
 public final class StandingCluster {
     private static final Topology TOPOLOGY = Topology.nineNodes();
-    private static final ClusterSecrets SECRETS = ClusterSecrets.generate(
-            TOPOLOGY,
-            Addresses.assign(TOPOLOGY, Subnet.parse("10.64.0.0/24")),
-            ClusterSecrets.DEFAULT_LIFETIME,
-            Clock.systemUTC());
+    private static final ClusterSecrets SECRETS = new SecretsIssuer(
+                    TOPOLOGY, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC())
+            .issue(Addresses.assign(TOPOLOGY, Subnet.parse("10.64.0.0/24")));
 
     private StandingCluster() {}
 

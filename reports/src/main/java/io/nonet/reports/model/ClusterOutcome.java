@@ -4,13 +4,11 @@ import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +22,12 @@ public final class ClusterOutcome {
 
     private static final int LAST_SHOWN = 10;
 
+    /**
+     * Each change of a leader, of the members, of an agent's state, a client, an allocation or a deployment, in the order of time. It begins
+     * with the leaders at the end of the launch.
+     */
     private final Observations changes;
+
     private final List<Event> all;
     private final List<Event> shown = new ArrayList<>();
     private final List<String> gaps;
@@ -171,28 +174,11 @@ public final class ClusterOutcome {
         return List.copyOf(gaps);
     }
 
-    /**
-     * Each change of a leader, of the members, of an agent's state, a client, an allocation or a deployment, in the order of time. It begins
-     * with the leaders at the end of the launch.
-     */
-    public Observations changes() {
-        return changes;
-    }
-
-    /** The node that led just before this time; empty if none did, or if the record does not show it. */
-    public Optional<String> leaderBefore(ClusterSystem system, Instant time) {
-        return lastLeader(system, seen -> seen.time().isBefore(time));
-    }
-
-    /** The same for a time since the run began. */
+    /** The node that led just before this time since the run began; empty if none did, or if the record does not show it. */
     Optional<String> leaderBefore(ClusterSystem system, long nanos) {
-        return lastLeader(system, seen -> seen.nanos() < nanos);
-    }
-
-    private Optional<String> lastLeader(ClusterSystem system, Predicate<TimedObservation<?>> isEarlier) {
         Optional<String> leader = Optional.empty();
         for (TimedObservation<LeaderChanged> seen : changes.ofType(LeaderChanged.class)) {
-            if (seen.observation().system() == system && isEarlier.test(seen)) {
+            if (seen.observation().system() == system && seen.nanos() < nanos) {
                 leader = seen.observation().leader();
             }
         }

@@ -37,7 +37,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The record of a cluster of Nomad alone, which {@code a} leads after its launch. It was saved at 100 s. */
 class ClusterOutcomeTest {
-    private static final RunStarted STARTED = new RunStarted("run", "up", BEGUN, Optional.empty(), List.of(), Map.of("nomad", "1.6.3"), Map.of(), "nonet up", Optional.empty());
+    private static final RunStarted STARTED = new RunStarted(
+            "run",
+            "up",
+            BEGUN,
+            Optional.empty(),
+            List.of(),
+            Map.of("nomad", "1.6.3"),
+            Map.of(),
+            "nonet up",
+            Optional.empty());
     private static final String ELECTED = "nomad.raft: entering leader state";
     private static final String FOLLOWS = "nomad.raft: entering follower state";
 
@@ -167,9 +176,11 @@ class ClusterOutcomeTest {
 
         assertThat(outcome.lines())
                 .containsExactly("From 20.0 s to 23.0 s (3.0 s) Nomad had no leader. a led before, b after.");
-        assertThat(outcome.leaderBefore(ClusterSystem.NOMAD, BEGUN.plusSeconds(20)))
+        assertThat(outcome.leaderBefore(
+                        ClusterSystem.NOMAD, Duration.ofSeconds(20).toNanos()))
                 .contains("a");
-        assertThat(outcome.leaderBefore(ClusterSystem.NOMAD, BEGUN.plusSeconds(40)))
+        assertThat(outcome.leaderBefore(
+                        ClusterSystem.NOMAD, Duration.ofSeconds(40).toNanos()))
                 .contains("b");
     }
 

@@ -17,6 +17,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ShippedJobFiles;
+import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
@@ -70,9 +71,14 @@ class ControlIT {
         RunningJob job = RunningJob.run(cluster, job("api", 1).file().parse(cluster));
         List<Disturbance> calledFor = List.of(
                 Disturbance.HUNG_TASK, Disturbance.CRASHING_TASK, Disturbance.CHANGED_KEY, Disturbance.LOST_ARTIFACTS);
+        String versions = Release.untested(cluster.topology()).orElseThrow();
 
-        ControlRun.requireSoundJobsSurvive(job, calledFor, "It has failed.");
+        ControlRun control = ControlRun.run(List.of(job), versions, calledFor, 0, Duration.ZERO);
 
+        assertThat(calledFor)
+                .map(one -> control.judge(failureIn(one)))
+                .allSatisfy(judged ->
+                        assertThat(judged.verdict()).as(judged.reason()).isEqualTo(Verdict.FAILED));
         assertThat(calledFor).allMatch(one -> DisturbanceAction.of(one).hasControl());
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .filteredOn(step -> step.description().startsWith("control: "))
@@ -118,5 +124,20 @@ class ControlIT {
 
     private static void move(Machine client, String from, String to) {
         client.run(Duration.ofSeconds(10), "cannot move " + from, List.of("mv", from, to));
+    }
+
+    private static JobTried failureIn(Disturbance disturbance) {
+        var details = new JobTried.Details("api", "api.nomad", List.of(), List.of(), List.of(), List.of());
+        return new JobTried(
+                disturbance.label(),
+                Verdict.FAILED,
+                "It has failed.",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(details));
     }
 }

@@ -2,11 +2,8 @@ package io.nonet.topology.pki;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -40,16 +37,6 @@ public record ClusterSecrets(
         requireNonNull(consulGossipKey, "consulGossipKey");
         requireNonNull(nomadGossipKey, "nomadGossipKey");
         tokens = Map.copyOf(tokens);
-    }
-
-    /**
-     * Creates new secrets for every node and the operator; each call gives different ones.
-     *
-     * @param lifetime how long from now all certificates are valid, at most ten years
-     * @throws TopologyException if the lifetime is out of range or a node has no address
-     */
-    public static ClusterSecrets generate(Topology topology, Addresses addresses, Duration lifetime, Clock clock) {
-        return new SecretsIssuer(topology, lifetime, clock).issue(addresses);
     }
 
     /**

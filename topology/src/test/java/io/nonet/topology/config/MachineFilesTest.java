@@ -15,6 +15,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.pki.ClusterSecrets;
+import io.nonet.topology.pki.SecretsIssuer;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ class MachineFilesTest {
     private static final Topology NINE = Topology.nineNodes();
     private static final Addresses ADDRESSES = Addresses.assign(NINE, Subnet.parse("10.83.7.0/24"));
     private static final ClusterSecrets SECRETS =
-            ClusterSecrets.generate(NINE, ADDRESSES, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC());
+            new SecretsIssuer(NINE, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC()).issue(ADDRESSES);
 
     @Test
     void givesAHomeToTheVersionsOfConsulThatNeedOne() {

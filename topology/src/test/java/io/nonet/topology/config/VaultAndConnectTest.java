@@ -13,6 +13,7 @@ import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.internal.TokenNames;
 import io.nonet.topology.pki.ClusterSecrets;
+import io.nonet.topology.pki.SecretsIssuer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,8 +85,9 @@ class VaultAndConnectTest {
 
     private static Map<String, String> files(Topology topology, String node) {
         Addresses addresses = Addresses.assign(topology, Subnet.parse("10.1.2.0/24"));
-        ClusterSecrets secrets = ClusterSecrets.generate(
-                topology, addresses, Duration.ofHours(1), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        ClusterSecrets secrets = new SecretsIssuer(
+                        topology, Duration.ofHours(1), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC))
+                .issue(addresses);
         return MachineFiles.render(topology, topology.node(node), addresses, secrets).stream()
                 .collect(Collectors.toMap(MachineFile::path, MachineFile::content));
     }

@@ -11,6 +11,7 @@ import io.nonet.topology.NodeGroup;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -112,8 +113,10 @@ class GroupsFileTest {
     void groupsThatCannotWorkAreRefusedWithTheirLine(String groups, int line, String key, String hint) {
         assertThatThrownBy(() -> parse("groups:\n  " + groups.replace(";", "\n  ") + "\n"))
                 .isInstanceOfSatisfying(TopologyFileException.class, e -> {
-                    assertThat(e.line()).isEqualTo(line);
-                    assertThat(e.key()).isEqualTo(key);
+                    assertThat(lineOf(e)).isEqualTo(line);
+                    assertThat(e.getCause())
+                            .isInstanceOfSatisfying(TopologyException.class, cause -> assertThat(cause.rule())
+                                    .isEqualTo(key));
                 })
                 .hasMessageContaining(hint);
     }
@@ -122,7 +125,7 @@ class GroupsFileTest {
     void consulServersContradictNoConsul() {
         assertThatThrownBy(() -> parse(SERVERS + "consul: false\n"))
                 .isInstanceOfSatisfying(
-                        TopologyFileException.class, e -> assertThat(e.line()).isEqualTo(3));
+                        TopologyFileException.class, e -> assertThat(lineOf(e)).isEqualTo(3));
     }
 
     @Test
@@ -151,7 +154,7 @@ class GroupsFileTest {
                 assertThat(topology.toBuilder().build()).as("%s", text).isEqualTo(topology);
             } catch (TopologyFileException e) {
                 refused++;
-                assertThat(e.line())
+                assertThat(lineOf(e))
                         .as("%s", text)
                         .isBetween(1, 1 + (int) text.toString().lines().count());
             }
@@ -161,5 +164,10 @@ class GroupsFileTest {
 
     private static Topology parse(String yaml) {
         return TopologyFile.parse("nonet.yaml", yaml);
+    }
+
+    /** The message begins with the file, the line and the column. */
+    private static int lineOf(TopologyFileException refusal) {
+        return Integer.parseInt(String.valueOf(refusal.getMessage()).split(":", -1)[1]);
     }
 }

@@ -115,13 +115,11 @@ class TopologyFileTest {
                 TopologyFileException.class, () -> parse("# for tests\nname: x\nconsul-servers: 2\n"));
 
         assertThat(exception).hasMessageStartingWith("staging.yaml:3:17: consul-servers: 2 Consul servers");
-        assertThat(exception.file()).isEqualTo("staging.yaml");
-        assertThat(exception.line()).isEqualTo(3);
-        assertThat(exception.column()).isEqualTo(17);
-        assertThat(exception.key()).isEqualTo("consul-servers");
-        assertThat(exception.expected()).isEqualTo("1, 3 or 5");
-        assertThat(exception.found()).isEqualTo("2");
-        assertThat(exception).hasCauseInstanceOf(TopologyException.class);
+        assertThat(exception.getCause()).isInstanceOfSatisfying(TopologyException.class, cause -> {
+            assertThat(cause.rule()).isEqualTo("consul-servers");
+            assertThat(cause.expected()).isEqualTo("1, 3 or 5");
+            assertThat(cause.found()).isEqualTo("2");
+        });
     }
 
     @ParameterizedTest

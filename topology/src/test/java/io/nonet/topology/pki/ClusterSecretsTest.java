@@ -88,7 +88,7 @@ class ClusterSecretsTest {
     @Test
     void datesBeyond2049AreWrittenSoThatTheyCanBeRead() {
         Clock late = Clock.fixed(Instant.parse("2055-01-01T00:00:00Z"), ZoneOffset.UTC);
-        ClusterSecrets secrets = ClusterSecrets.generate(TOPOLOGY, ADDRESSES, LIFETIME, late);
+        ClusterSecrets secrets = new SecretsIssuer(TOPOLOGY, LIFETIME, late).issue(ADDRESSES);
 
         assertThat(certificate(secrets.caCertificatePem()).getNotAfter()).isEqualTo("2055-01-01T02:00:00Z");
     }
@@ -267,7 +267,7 @@ class ClusterSecretsTest {
     @ParameterizedTest
     @ValueSource(strings = {"PT0S", "PT-1H", "PT0.9S", "P3651D"})
     void rejectsLifetimesOutOfRange(Duration lifetime) {
-        assertThatThrownBy(() -> ClusterSecrets.generate(TOPOLOGY, ADDRESSES, lifetime, CLOCK))
+        assertThatThrownBy(() -> new SecretsIssuer(TOPOLOGY, lifetime, CLOCK).issue(ADDRESSES))
                 .isInstanceOf(TopologyException.class)
                 .hasMessage("certificate lifetime: expected 1 second to 3650 days, found " + lifetime);
     }
@@ -278,7 +278,7 @@ class ClusterSecretsTest {
     }
 
     private static ClusterSecrets generate() {
-        return ClusterSecrets.generate(TOPOLOGY, ADDRESSES, LIFETIME, CLOCK);
+        return new SecretsIssuer(TOPOLOGY, LIFETIME, CLOCK).issue(ADDRESSES);
     }
 
     private static void validate(Identity identity, String caPem, Instant at) throws Exception {

@@ -14,11 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class Pkcs12Test {
     private static final Topology TOPOLOGY = Topology.nineNodes();
-    private static final ClusterSecrets SECRETS = ClusterSecrets.generate(
-            TOPOLOGY,
-            Addresses.assign(TOPOLOGY, Subnet.parse("10.83.7.0/24")),
-            ClusterSecrets.DEFAULT_LIFETIME,
-            Clock.systemUTC());
+    private static final ClusterSecrets SECRETS = new SecretsIssuer(
+                    TOPOLOGY, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC())
+            .issue(Addresses.assign(TOPOLOGY, Subnet.parse("10.83.7.0/24")));
     private static final char[] PASSWORD = "correct horse".toCharArray();
 
     @Test

@@ -12,8 +12,6 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.SubmittedJobs;
-import io.nonet.topology.Release;
-import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
@@ -41,19 +39,6 @@ public final class ControlRun {
         this.versions = versions;
         this.results = results;
         this.ending = ending;
-    }
-
-    /** Stops a job that has failed a test, and throws an {@link InconclusiveException} unless sound jobs of its kinds survive. */
-    public static void requireSoundJobsSurvive(RunningJob job, List<Disturbance> like, String failure) {
-        Release.untested(job.cluster().topology()).ifPresent(versions -> {
-            ControlRun control = run(List.of(job), versions, like, 0, Duration.ZERO);
-            like.stream()
-                    .flatMap(one -> control.doubt(one.label()).stream())
-                    .findFirst()
-                    .ifPresent(doubt -> {
-                        throw new InconclusiveException(control.excuse(doubt, failure));
-                    });
-        });
     }
 
     /** Runs the control. The user's jobs are stopped first, since they could hold up a drain or take all room. */
