@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
         name = "bridge",
         summary = "A leader stays when one follower is the only link between two halves.",
         typicalSeconds = 30)
-public record BridgeScenario(Cluster cluster, Story story) implements ClusterStory {
+record BridgeScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul keeps its leader when one follower links two halves")
     void consulsLeaderStays() {

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
         name = "disconnected-client",
         summary = "Nomad replaces the tasks of an unreachable client, each exactly once.",
         typicalSeconds = 80)
-public record DisconnectedClientScenario(Cluster cluster, Story story) implements ClusterStory {
+record DisconnectedClientScenario(Cluster cluster, Story story) implements ClusterStory {
     /** The numbers of the job's three tasks. */
     private static final List<Integer> EACH_ONCE = List.of(0, 1, 2);
     /** The command of the tasks. This number is used by these jobs only; the task's own number follows it. */

@@ -23,7 +23,7 @@ import java.time.Duration;
  *       that is one round in two. Four more failed rounds of full length are rarer than one run in a thousand.
  * </ul>
  */
-public final class ElectionBound {
+final class ElectionBound {
     /** The most rounds of one election. Each round has its own term. */
     static final int ROUNDS = AgentTimers.ELECTION_ROUNDS;
 

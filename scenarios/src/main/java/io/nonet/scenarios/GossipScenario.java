@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
         name = "gossip",
         summary = "A leader without UDP stays; a leader without TCP is replaced.",
         typicalSeconds = 155)
-public record GossipScenario(Cluster cluster, Story story) implements ClusterStory {
+record GossipScenario(Cluster cluster, Story story) implements ClusterStory {
     /** Each poll asks nine agents. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
         name = "lost-machine",
         summary = "Losing one of three machines takes two servers and its tasks at once.",
         typicalSeconds = 120)
-public record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory {
+record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final int COUNT = 3;
 
     @Test

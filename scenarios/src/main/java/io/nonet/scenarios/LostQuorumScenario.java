@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
         name = "lost-quorum",
         summary = "Two of three servers have no quorum while one of them has no vote.",
         typicalSeconds = 120)
-public record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory {
+record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory {
     /** How often autopilot checks the servers: {@code AutopilotInterval} in {@code agent/consul/config.go} and {@code nomad/config.go}. */
     private static final Duration AUTOPILOT_INTERVAL = Duration.ofSeconds(10);
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
         name = "one-way-partition",
         summary = "A leader that can only send, or only receive, is replaced.",
         typicalSeconds = 95)
-public record OneWayPartitionScenario(Cluster cluster, Story story) implements ClusterStory {
+record OneWayPartitionScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul replaces a leader that can only receive")
     void consulsMuteLeader() {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
         name = "revoked-token",
         summary = "Without its token nothing new starts or registers; what runs goes on.",
         typicalSeconds = 50)
-public record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStory {
+record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final int COUNT = 3;
     private static final int FORBIDDEN = 403;
     /** An agent in client mode trusts what it knows of a token for {@code acl.token_ttl}, 30 s. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
         name = "ring",
         summary = "A ring of servers has a leader only if its links work both ways.",
         typicalSeconds = 65)
-public record RingScenario(Cluster cluster, Story story) implements ClusterStory {
+record RingScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul keeps its leader when servers reach only their neighbours")
     void consulsLeaderStaysAmongNeighbours() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
         name = "rolling-restart",
         summary = "Tasks and requests survive a rolling restart of all Nomad agents.",
         typicalSeconds = 25)
-public record RollingRestartScenario(Cluster cluster, Story story) implements ClusterStory {
+record RollingRestartScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("restarting Nomad agent by agent stops no task")
     void nomadIsRestartedAgentByAgent() {

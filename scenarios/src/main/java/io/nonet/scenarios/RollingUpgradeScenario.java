@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
         name = "rolling-upgrade",
         summary = "Upgrading all agents one by one loses no write and fails no request.",
         typicalSeconds = 80)
-public record RollingUpgradeScenario(Cluster cluster, Story story) implements ClusterStory {
+record RollingUpgradeScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("upgrading Consul agent by agent loses no write")
     @Tag("consul")

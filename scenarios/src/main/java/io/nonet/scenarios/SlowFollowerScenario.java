@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
         name = "slow-follower",
         summary = "A follower with slow links does not cause an election.",
         typicalSeconds = 30)
-public record SlowFollowerScenario(Cluster cluster, Story story) implements ClusterStory {
+record SlowFollowerScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final Duration LATENCY = Duration.ofMillis(300);
     /** How long writes go on. A follower without heartbeats becomes a candidate within 3; the leader learns of it a round trip later. */
     private static final int HEARTBEAT_TIMEOUTS = 8;

@@ -31,15 +31,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
 
-    /** Otherwise Maven would not find a scenario, or would run it without a cluster. */
+    /** Otherwise Maven would run a scenario without a cluster. */
     @ArchTest
-    static final ArchRule scenariosArePublicNonetTests = classes()
-            .that()
-            .haveSimpleNameEndingWith("Scenario")
-            .should()
-            .beAnnotatedWith(NonetTest.class)
-            .andShould()
-            .bePublic();
+    static final ArchRule scenariosAreNonetTests =
+            classes().that().haveSimpleNameEndingWith("Scenario").should().beAnnotatedWith(NonetTest.class);
 
     /** Neither Maven nor {@code nonet scenario run} looks at classes with other names. */
     @ArchTest

@@ -40,7 +40,7 @@ import java.util.function.Function;
  * <p>Time without an answer, such as between two leaders, counts as one second. Time in which clients repeat refused updates does not
  * count. Safe for use by several threads.
  */
-public class NomadConsulComparison implements AutoCloseable {
+class NomadConsulComparison implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(250);
     /** Same as in {@code io.nonet.client.HttpApi}. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);

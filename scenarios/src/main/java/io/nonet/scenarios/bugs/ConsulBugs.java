@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Consul's part of the track record. */
 @NonetTest(fresh = true)
-public record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
+record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
     @Test
     @Tag("consul-17048")
     @Bug(summary = "A passive health check keeps sidecars from registering", seenIn = "1.14.3", goneIn = "1.13.9")

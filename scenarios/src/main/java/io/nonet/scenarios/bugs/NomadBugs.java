@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nomad's part of the track record. */
 @NonetTest(fresh = true)
-public record NomadBugs(Cluster cluster, Story story) implements BugSteps {
+record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     /** A bug that adds something does so within two seconds; the periodic job is due every five. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(7);
 

@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
         name = "consistency",
         summary = "Reads and writes under faults are as consistent as Consul promises.",
         typicalSeconds = 190)
-public record ConsistencyScenario(Cluster cluster, Story story, Random random) implements ClusterStory {
+record ConsistencyScenario(Cluster cluster, Story story, Random random) implements ClusterStory {
     /** For each mode before, during and after the fault; fewer successful calls would prove nothing. */
     private static final long ENOUGH_CALLS = 20;
     /** Longer than an election, and longer than the lease of an old leader, at a Raft multiplier of 1. */

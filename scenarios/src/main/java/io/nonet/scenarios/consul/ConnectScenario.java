@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
         name = "connect",
         summary = "The mesh obeys intentions, needs no leader, and avoids a dead sidecar.",
         typicalSeconds = 110)
-public record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
+record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
     /** So many answers in a row do not all come from one of two instances by chance. */
     private static final int IN_A_ROW = 50;
 

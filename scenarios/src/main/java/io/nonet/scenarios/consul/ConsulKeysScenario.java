@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
         name = "consul-keys",
         summary = "Compare-and-set, recursive deletes and blocking queries work on keys.",
         typicalSeconds = 10)
-public record ConsulKeysScenario(Cluster cluster, Story story) implements ClusterStory {
+record ConsulKeysScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final int INCREMENTS = 50;
     private static final int CHANGES = 10;
     private static final String LAST_VALUE = Integer.toString(CHANGES);

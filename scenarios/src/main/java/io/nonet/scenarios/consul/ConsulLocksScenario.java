@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
         name = "consul-locks",
         summary = "One session at a time holds a lock; the end of a session frees it.",
         typicalSeconds = 10)
-public record ConsulLocksScenario(Cluster cluster, Story story) implements ClusterStory {
+record ConsulLocksScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String LOCK = "locks/sorter";
     private static final int TURNS = 10;
     private static final Duration PAUSE = Duration.ofMillis(5);

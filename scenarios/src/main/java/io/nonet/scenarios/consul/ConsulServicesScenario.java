@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
         name = "consul-services",
         summary = "Every agent finds healthy services, by its API and by DNS.",
         typicalSeconds = 15)
-public record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterStory {
+record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String SERVICE = "parcels";
     private static final String CHECK = "parcels-works";
     private static final int PORT = 7000;

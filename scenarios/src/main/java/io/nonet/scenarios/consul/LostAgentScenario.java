@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
         name = "lost-consul-agent",
         summary = "Consul drops the services of a dead agent and lists them on its return.",
         typicalSeconds = 30)
-public record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
+record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String SERVICE = "parcels";
     private static final String LOCK = "parcels/sorter";
     /** For the supervisor to start the agent, and for the agent to join the servers by its {@code retry_join}. */

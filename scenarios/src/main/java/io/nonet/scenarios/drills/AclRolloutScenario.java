@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
         summary = "Drill: ACLs are turned on in a running cluster.",
         typicalSeconds = 110,
         notWithAcl = "it turns them on")
-public record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory {
+record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GOAL = "a new job gets healthy";
     private static final int FORBIDDEN = 403;
     private static final String LOOK_UPS =

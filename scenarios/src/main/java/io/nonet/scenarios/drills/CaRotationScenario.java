@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
         name = "ca-rotation",
         summary = "Drill: the certificate authority is replaced, and no request fails.",
         typicalSeconds = 80)
-public record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory {
+record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("the authority is replaced without an outage")
     void theAuthorityIsReplaced() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
         name = "certificate-expiry",
         summary = "Drill: a node's certificate expires, and is renewed.",
         typicalSeconds = 45)
-public record CertificateExpiryScenario(Cluster cluster, Story story) implements ClusterStory {
+record CertificateExpiryScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GOAL = "a new job on the node gets healthy";
     /** Long enough for Nomad to restart with it on a busy machine. */
     private static final Duration LIFETIME = Duration.ofSeconds(20);

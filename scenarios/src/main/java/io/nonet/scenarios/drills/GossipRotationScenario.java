@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
         name = "gossip-rotation",
         summary = "Drill: the gossip key is replaced while an agent is away.",
         typicalSeconds = 40)
-public record GossipRotationScenario(Cluster cluster, Story story) implements ClusterStory {
+record GossipRotationScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GOAL = "the agent is a member again";
 
     @Test

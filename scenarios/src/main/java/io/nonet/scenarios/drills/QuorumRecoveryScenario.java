@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
         name = "quorum-recovery",
         summary = "Drill: the last of three servers is made leader by peers.json.",
         typicalSeconds = 150)
-public record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterStory {
+record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GOAL = "the last server leads";
 
     @Test

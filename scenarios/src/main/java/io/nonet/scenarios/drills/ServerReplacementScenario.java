@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
         name = "server-replacement",
         summary = "Drill: all servers make way for new ones, and no write is lost.",
         typicalSeconds = 130)
-public record ServerReplacementScenario(Cluster cluster, Story story) implements ClusterStory {
+record ServerReplacementScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GOAL = "only new servers vote";
 
     @Test

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
         name = "snapshot-rebuild",
         summary = "Drill: servers that lost all data get it back from snapshots.",
         typicalSeconds = 80)
-public record SnapshotRebuildScenario(Cluster cluster, Story story) implements ClusterStory {
+record SnapshotRebuildScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GOAL = "Nomad's variable has its value";
     private static final String VARIABLE = "drill/database";
 

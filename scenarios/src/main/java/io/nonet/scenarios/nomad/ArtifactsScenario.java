@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
         summary = "A task downloads an artifact and runs it only if the checksum matches.",
         requires = Capability.CONTAINERS_BESIDE,
         typicalSeconds = 15)
-public record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
+record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GROUP = "script";
     private static final int PORT = 8080;
     /** The newest lines of the client's log, which say why a task has just failed. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @NonetTest
 @Needs(clients = 3, shippedJobs = true, consul = true)
 @Scenario(name = "batch", summary = "Every kind of batch job runs as often as its job file says.", typicalSeconds = 50)
-public record BatchScenario(Cluster cluster, Story story) implements BatchWork {
+record BatchScenario(Cluster cluster, Story story) implements BatchWork {
     /** Long enough to see a run too many: twice the interval of the periodic job. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(4);
     /** Adds two times the {@code delay} of 5 s before the job is tried on another client, and 3 s for each of nine containers. */

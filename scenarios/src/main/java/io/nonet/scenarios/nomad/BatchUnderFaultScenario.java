@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
         name = "batch-under-fault",
         summary = "Other clients redo the batch work of a client that dies.",
         typicalSeconds = 140)
-public record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWork {
+record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWork {
     private static final List<String> ORDERS = List.of("bread", "milk", "salt");
     /** Long enough for all units to begin, and for the client to be powered off before one is done, also on a slow machine. */
     private static final Duration UNIT_TIME = Duration.ofSeconds(25);

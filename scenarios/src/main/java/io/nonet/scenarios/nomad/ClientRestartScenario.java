@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
         name = "client-restart",
         summary = "A service's only task outlasts a restart of its client's Nomad agent.",
         typicalSeconds = 15)
-public record ClientRestartScenario(Cluster cluster, Story story) implements ClusterStory {
+record ClientRestartScenario(Cluster cluster, Story story) implements ClusterStory {
 
     /** Long enough for an agent that does not find its tasks to stop or replace them. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(5);

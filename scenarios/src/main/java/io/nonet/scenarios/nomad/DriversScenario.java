@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 @NonetTest
 @Scenario(name = "drivers", summary = "Task drivers handle logs, signals, limits and isolation.", typicalSeconds = 27)
-public record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
+record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String READY = "ready";
     /** A task's output before it ends, by driver. */
     private static final Map<String, List<String>> EXPECTED_OUTPUT = Map.of(

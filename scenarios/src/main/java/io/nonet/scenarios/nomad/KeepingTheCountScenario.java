@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
         name = "keeping-the-count",
         summary = "Nomad restores a job's count after it loses a task, client or agent.",
         typicalSeconds = 65)
-public record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterStory {
+record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final int COUNT = 3;
     private static final String MAY_FAIL = "clients use a lost instance until Consul reports it as failed";
     /** Long enough for an agent that does not find its tasks to stop or replace them. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
         name = "periodic-job",
         summary = "A new leader launches periodic jobs on schedule, none of them twice.",
         typicalSeconds = 30)
-public record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
+record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
     /** Seconds between two launches: enough time to kill the leader, also on a busy machine. */
     private static final int INTERVAL = 10;
 

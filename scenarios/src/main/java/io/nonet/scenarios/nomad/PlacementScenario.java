@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
         name = "placement",
         summary = "Nomad runs tasks where the job file says, and as many as it says.",
         typicalSeconds = 30)
-public record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
+record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
     /** A new client gets no work before its first heartbeat: {@code initialHeartbeatStagger} in {@code client/client.go} of Nomad 1.4.3. */
     private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(10);
 

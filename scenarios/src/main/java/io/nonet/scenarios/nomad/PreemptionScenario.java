@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
         name = "preemption",
         summary = "A high-priority job evicts lower ones, which run again after it.",
         typicalSeconds = 30)
-public record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory {
+record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory {
     /** The priority of {@code can-wait} plus ten. */
     private static final int LOWEST_THAT_EVICTS = 30;
     /** The number of {@code can-wait} allocations that fill a client's memory. */

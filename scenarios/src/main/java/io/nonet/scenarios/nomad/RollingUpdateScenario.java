@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
         name = "rolling-update",
         summary = "A new version is rolled out or reverted, and no request fails.",
         typicalSeconds = 170)
-public record RollingUpdateScenario(Cluster cluster, Story story) implements ClusterStory {
+record RollingUpdateScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("a new version replaces the old one allocation by allocation")
     void aNewVersionTakesOverOneByOne() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
         name = "templates",
         summary = "A task gets new settings when Consul keys in its templates change.",
         typicalSeconds = 15)
-public record TemplatesScenario(Cluster cluster, Story story) implements ClusterStory {
+record TemplatesScenario(Cluster cluster, Story story) implements ClusterStory {
     /** Long enough to see a task start that does not wait. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(2);
 

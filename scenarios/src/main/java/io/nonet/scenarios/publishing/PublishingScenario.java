@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
         requires = Capability.CONTAINERS_BESIDE,
         typicalSeconds = 110,
         notWithAcl = "its load balancers have no tokens")
-public record PublishingScenario(Cluster cluster, Story story) implements ClusterStory {
+record PublishingScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String SERVICE = "web";
     /** The count in the job file. */
     private static final int COUNT = 3;

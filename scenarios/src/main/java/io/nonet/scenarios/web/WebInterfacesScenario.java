@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
         summary = "Both web UIs show the cluster, but only to browsers with a certificate.",
         typicalSeconds = 25,
         notWithAcl = "its browser does not sign in")
-public record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) implements ClusterStory {
+record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) implements ClusterStory {
     /** Name and health of each node in Consul's list, or in the table that replaces it in newer versions. */
     private static final String CONSUL_NODES = """
             const list = [...document.querySelectorAll('.consul-node-list li .header')]
