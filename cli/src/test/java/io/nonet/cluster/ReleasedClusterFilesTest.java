@@ -11,7 +11,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionNumber;
 import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.internal.TokenNames;
+import io.nonet.topology.internal.Components;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class ReleasedClusterFilesTest {
     void readsKeysTokensAndFaults() throws IOException {
         ClusterDirectory directory = ClusterDirectory.of(cluster);
         Topology topology = TopologyFile.parse("launched.yaml", Files.readString(THIRD.resolve("launched.yaml")));
-        List<String> tokens = TokenNames.all(topology);
+        List<String> tokens = Components.tokenNames(topology);
 
         assertThat(directory.read().operator().privateKeyPem()).isEqualTo(released("operator-key.pem"));
         assertThat(directory.readAuthority().orElseThrow().certificatePem()).isEqualTo(released("ca.pem"));

@@ -17,7 +17,7 @@ import io.nonet.reports.ReportFormat;
 import io.nonet.reports.model.RunReader;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.TokenNames;
+import io.nonet.topology.internal.Components;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +170,7 @@ class ReleasedRehearsalAndCallsTest {
         assertThat(directory.read().operator().privateKeyPem()).isEqualTo(released("cluster/operator-key.pem"));
         assertThat(directory.readAuthority().orElseThrow().certificatePem()).isEqualTo(released("cluster/ca.pem"));
         assertThat(directory.readGossipKey(Agent.NOMAD)).contains(released("cluster/nomad-gossip.key"));
-        assertThat(directory.readTokens(TokenNames.all(labelled()))).hasSize(9);
+        assertThat(directory.readTokens(Components.tokenNames(labelled()))).hasSize(9);
         assertThat(Chaos.on(cluster).active())
                 .extracting(ActiveFault::fault)
                 .containsExactly(new ProcessFault("node-1", Service.NOMAD, ProcessFault.Action.PAUSE));

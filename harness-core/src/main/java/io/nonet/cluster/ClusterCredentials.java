@@ -46,7 +46,7 @@ final class ClusterCredentials {
     /** The secret of one of Nonet's tokens. From the first call on, the timeline records none of them. */
     synchronized String token(String name) {
         if (tokens == null) {
-            tokens = directory.readTokens(TokenNames.all(cluster.topology()));
+            tokens = directory.readTokens(Components.tokenNames(cluster.topology()));
             cluster.timeline().keepSecret(tokens.values());
         }
         if (isRehearsing() && !tokens.containsKey(name)) {

@@ -13,8 +13,8 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.config.MachineFiles;
+import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.Links;
-import io.nonet.topology.internal.TokenNames;
 import io.nonet.topology.pki.Authority;
 import io.nonet.topology.pki.ClusterSecrets;
 import io.nonet.topology.pki.Identity;
@@ -57,7 +57,7 @@ final class Rewiring {
         this.authority = CertificateRotation.authority(cluster);
         this.before = cluster.topology();
         this.addressesBefore = provisioner.addresses(cluster.name());
-        TokenNames.all(before)
+        Components.tokenNames(before)
                 .forEach(name -> tokens.put(name, ClusterCredentials.of(cluster).token(name)));
     }
 
@@ -68,7 +68,7 @@ final class Rewiring {
      * @param subject the node that comes, goes or moves
      */
     void apply(Topology after, Addresses addresses, NodeSpec subject) {
-        TokenNames.all(after)
+        Components.tokenNames(after)
                 .forEach(name ->
                         tokens.computeIfAbsent(name, any -> UUID.randomUUID().toString()));
         ClusterDirectory.of(cluster).writeTokens(tokens);

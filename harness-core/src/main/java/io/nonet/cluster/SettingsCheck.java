@@ -6,7 +6,7 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,10 @@ final class SettingsCheck {
             List<String> warnings = new ArrayList<>();
             reports.forEach((node, report) -> {
                 ReportedSettings found = new ReportedSettings(
-                        system.agent(), AgentSettings.of(topology, node, system.agent()), report, GoDuration::parse);
+                        system.agent(),
+                        EffectiveSettings.of(topology, node, system.agent()),
+                        report,
+                        GoDuration::parse);
                 unreported.addAll(found.unreported());
                 if (found.differences().isEmpty()) {
                     return;

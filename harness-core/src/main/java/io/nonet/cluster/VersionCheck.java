@@ -5,6 +5,7 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.UpgradeRules;
+import io.nonet.topology.VersionFact;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.VaultAccess;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class VersionCheck {
      */
     public static void requireUpgradable(Topology topology, Topology upgraded) {
         for (Release release : Release.of(upgraded)) {
-            if (release.standing() == Release.Standing.REFUSED) {
+            if (release.standing() == VersionFact.Standing.REFUSED) {
                 throw new EnvironmentUnusableException(
                         release.warning().orElseThrow(), "Choose another version; nonet versions lists them.");
             }

@@ -9,7 +9,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ class AgentFolderTest {
                         "nonet", TopologyText.write(read, Addresses.assign(read, Subnet.parse("10.1.0.0/24"))))
                 .orElseThrow();
 
-        assertThat(AgentSettings.of(running, running.node("node-0"), Agent.NOMAD)
+        assertThat(EffectiveSettings.of(running, running.node("node-0"), Agent.NOMAD)
                         .text("server.heartbeat_grace"))
                 .contains("1m");
     }

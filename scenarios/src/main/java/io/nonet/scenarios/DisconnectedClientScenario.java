@@ -17,6 +17,7 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -91,7 +92,10 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
     @DisplayName("Nomad replaces an unknown task and keeps one of the two")
     void itsTaskIsUnknownAndOneOfTheTwoGoesOn() {
         disconnectClient(
-                cluster.topology().versions().hasDisconnectBlock() ? "spread-disconnect" : "spread-reconnecting",
+                VersionFacts.DISCONNECT_BLOCK.holdsFor(
+                                cluster.topology().versions().nomad())
+                        ? "spread-disconnect"
+                        : "spread-reconnecting",
                 "unknown",
                 RESCHEDULE_DELAY,
                 UNKNOWN_STOPPED,

@@ -14,6 +14,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentSettings;
 import io.nonet.topology.internal.ConfigurationReader;
+import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
 import io.nonet.topology.internal.SettingTable;
 import java.io.IOException;
@@ -138,7 +139,7 @@ class EverySettingIT {
                         .stdout())
                 .path(agent == Agent.CONSUL ? "DebugConfig" : "config");
         ReportedSettings same = new ReportedSettings(
-                agent, AgentSettings.of(cluster.topology(), node, agent), report, GoDuration::parse);
+                agent, EffectiveSettings.of(cluster.topology(), node, agent), report, GoDuration::parse);
         AgentSettings other = new AgentSettings(ConfigurationReader.read(
                 "", "datacenter = \"x\"\nautopilot { max_trailing_logs = 1 server_stabilization_time = \"1s\" }"));
 

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
  * @param byNode IPv4 address by node name, in the order of the nodes
  */
 public record Addresses(Subnet subnet, Map<String, String> byNode) {
-    /** Host number of the first node; lower ones are kept free for the gateway and for helper containers. */
-    private static final int FIRST_HOST = 11;
 
     /** @throws TopologyException if an address is outside the subnet, or given twice */
     public Addresses {
@@ -40,10 +38,10 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
      */
     public static Addresses assign(Topology topology, Subnet subnet) {
         List<NodeSpec> nodes = topology.nodes();
-        requireRoom(subnet, nodes.size());
+        TopologyRules.requireRoom(subnet, nodes.size());
         var byNode = new LinkedHashMap<String, String>();
         for (NodeSpec node : nodes) {
-            byNode.put(node.name(), subnet.address(FIRST_HOST + byNode.size()));
+            byNode.put(node.name(), subnet.address(TopologyRules.FIRST_HOST + byNode.size()));
         }
         return new Addresses(subnet, byNode);
     }
@@ -68,7 +66,7 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
      * @throws TopologyException if the subnet is full
      */
     public Addresses withNewAddress(NodeSpec node) {
-        List<String> all = IntStream.rangeClosed(FIRST_HOST, subnet.lastHost())
+        List<String> all = IntStream.rangeClosed(TopologyRules.FIRST_HOST, subnet.lastHost())
                 .mapToObj(subnet::address)
                 .toList();
         int highest = byNode.values().stream().mapToInt(all::indexOf).max().orElse(-1);
@@ -87,15 +85,5 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
         Map<String, String> changed = new LinkedHashMap<>(byNode);
         changed.remove(node.name());
         return new Addresses(subnet, changed);
-    }
-
-    static void requireRoom(Subnet subnet, int nodes) {
-        int room = subnet.lastHost() - FIRST_HOST + 1;
-        if (nodes > room) {
-            throw new TopologyException(
-                    "subnet",
-                    "room for " + nodes + " nodes (the first " + (FIRST_HOST - 1) + " addresses are kept free)",
-                    subnet + " with room for " + room);
-        }
     }
 }

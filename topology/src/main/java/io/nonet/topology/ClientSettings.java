@@ -38,7 +38,6 @@ public record ClientSettings(
         boolean privileged,
         List<String> capabilities) {
     private static final int MOST_ENTRIES = 100;
-    private static final Pattern NAME = Pattern.compile("\\w[\\w.-]{0,127}");
     private static final Pattern META_KEY = Pattern.compile("(?=.{1,128}$)[A-Za-z_][\\w-]*(\\.[A-Za-z_][\\w-]*)*");
 
     /** A client with the topology's datacenter and drivers, and nothing else. */
@@ -57,7 +56,7 @@ public record ClientSettings(
 
     /** @throws TopologyException if Nomad would refuse a value, or a name is there twice */
     public ClientSettings {
-        datacenter.ifPresent(name -> requireName("datacenter", name));
+        datacenter.ifPresent(name -> TopologyRules.requireName("datacenter", name));
         nodeClass.ifPresent(name -> requireText("class", name));
         pool.ifPresent(ClientSettings::requirePool);
         meta.forEach(ClientSettings::requireMeta);
@@ -68,19 +67,12 @@ public record ClientSettings(
         requireFewAndDistinct(
                 "host-volumes", hostVolumes.stream().map(HostVolume::name).toList());
         hostNetworks = List.copyOf(hostNetworks);
-        hostNetworks.forEach(name -> requireName("host-networks", name));
+        hostNetworks.forEach(name -> TopologyRules.requireName("host-networks", name));
         requireFewAndDistinct("host-networks", hostNetworks);
-        cpu.ifPresent(megahertz -> Topology.requireRange("cpu", megahertz, 100, 10_000_000));
-        memory.ifPresent(megabytes -> Topology.requireRange("memory", megabytes, 100, 10_000_000));
+        cpu.ifPresent(megahertz -> TopologyRules.requireRange("cpu", megahertz, 100, 10_000_000));
+        memory.ifPresent(megabytes -> TopologyRules.requireRange("memory", megabytes, 100, 10_000_000));
         capabilities =
                 capabilities.stream().map(ClientSettings::capability).distinct().toList();
-    }
-
-    static void requireName(String rule, String name) {
-        if (!NAME.matcher(name).matches()) {
-            throw new TopologyException(
-                    rule, "a name of up to 128 letters, digits, '_', '.' and '-'", "\"" + name + "\"");
-        }
     }
 
     private static void requirePool(String name) {

@@ -12,7 +12,7 @@ public record HostVolume(String name, String path, boolean readOnly) {
     /** @throws TopologyException if the name is none, or the path is not absolute */
     public HostVolume {
         // With per_alloc, a job asks for data[0], data[1] and so on.
-        ClientSettings.requireName("host-volumes", name.replaceFirst("\\[\\d+]$", ""));
+        TopologyRules.requireName("host-volumes", name.replaceFirst("\\[\\d+]$", ""));
         if (!path.matches("/\\P{Cc}{0,1000}")) {
             throw new TopologyException("host-volumes", "an absolute path", path)
                     .saying("the volume " + name + (path.isEmpty() ? " has no path" : " has no absolute path")

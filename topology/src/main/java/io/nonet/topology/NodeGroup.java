@@ -41,21 +41,21 @@ public final class NodeGroup {
 
     /** A group of one node. The name is a DNS label of at most 40 characters. */
     public static NodeGroup named(String name) {
-        Topology.requireLabel("groups", name, Topology.LONGEST_NAME);
+        TopologyRules.requireLabel("groups", name, TopologyRules.LONGEST_NAME);
         return new NodeGroup(name);
     }
 
     /** The number of nodes: 1 to 50. */
     public NodeGroup count(int value) {
-        Topology.requireRange("count", value, 1, Topology.MOST_CLIENTS);
+        TopologyRules.requireRange("count", value, 1, TopologyRules.MOST_CLIENTS);
         count = OptionalInt.of(value);
         return this;
     }
 
     /** The names of the nodes, in place of numbered ones: 1 to 50 DNS labels. They also set the number of nodes. */
     public NodeGroup names(List<String> values) {
-        Topology.requireRange("names", values.size(), 1, Topology.MOST_CLIENTS);
-        values.forEach(value -> Topology.requireLabel("names", value, Topology.LONGEST_LABEL));
+        TopologyRules.requireRange("names", values.size(), 1, TopologyRules.MOST_CLIENTS);
+        values.forEach(value -> TopologyRules.requireLabel("names", value, TopologyRules.LONGEST_LABEL));
         names = List.copyOf(values);
         return this;
     }
@@ -97,7 +97,7 @@ public final class NodeGroup {
     /** At least one; they replace the topology's. */
     public NodeGroup drivers(Driver... values) {
         drivers = Set.copyOf(List.of(values));
-        Topology.requireDrivers(drivers);
+        TopologyRules.requireDrivers(drivers);
         return checked();
     }
 

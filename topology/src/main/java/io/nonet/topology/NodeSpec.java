@@ -2,7 +2,7 @@ package io.nonet.topology;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.ComponentNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 public record NodeSpec(String name, List<String> runs, ClientSettings client) {
     /** @throws TopologyException if the name is not a DNS label, or a node cannot run this */
     public NodeSpec {
-        Topology.requireLabel("node name", requireNonNull(name, "name"), Topology.LONGEST_LABEL);
+        TopologyRules.requireLabel("node name", requireNonNull(name, "name"), TopologyRules.LONGEST_LABEL);
         requireRunnable(runs);
-        runs = Components.names().stream().filter(runs::contains).toList();
+        runs = ComponentNames.ALL.stream().filter(runs::contains).toList();
         if (!client.equals(ClientSettings.DEFAULT) && !runs.contains(Role.NOMAD_CLIENT.label())) {
             throw new TopologyException("runs", "nomad-client", String.join(", ", runs))
                     .saying("these nodes have settings for tasks, but only a Nomad client runs tasks."
@@ -36,18 +36,18 @@ public record NodeSpec(String name, List<String> runs, ClientSettings client) {
     static List<String> withConsul(List<String> runs) {
         return runs.contains(Role.CONSUL_SERVER.label())
                 ? runs
-                : Stream.concat(Stream.of(Components.CONSUL_CLIENT), runs.stream())
+                : Stream.concat(Stream.of(ComponentNames.CONSUL_CLIENT), runs.stream())
                         .toList();
     }
 
     static void requireRunnable(List<String> runs) {
         for (String component : runs) {
-            if (!Components.names().contains(component)) {
-                String meant = NearestWord.to(component, Components.names())
+            if (!ComponentNames.ALL.contains(component)) {
+                String meant = NearestWord.to(component, ComponentNames.ALL)
                         .map(word -> "; did you mean " + word + "?")
                         .orElse("");
                 throw new TopologyException(
-                        "runs", "one of " + String.join(", ", Components.names()), component + meant);
+                        "runs", "one of " + String.join(", ", ComponentNames.ALL), component + meant);
             }
         }
         if (Stream.of(Role.values()).noneMatch(role -> runs.contains(role.label()))) {
@@ -55,7 +55,7 @@ public record NodeSpec(String name, List<String> runs, ClientSettings client) {
                     .saying("these nodes would be neither servers nor run tasks."
                             + " List consul-server, nomad-server, nomad-client, or several of them.");
         }
-        if (runs.contains(Role.CONSUL_SERVER.label()) && runs.contains(Components.CONSUL_CLIENT)) {
+        if (runs.contains(Role.CONSUL_SERVER.label()) && runs.contains(ComponentNames.CONSUL_CLIENT)) {
             throw new TopologyException("runs", "one Consul agent", "two")
                     .saying(
                             "a node has one Consul agent, and a server does all that a client does. Remove consul-client.");
@@ -70,7 +70,7 @@ public record NodeSpec(String name, List<String> runs, ClientSettings client) {
     /** Whether it runs this agent, in either mode. */
     public boolean runs(Agent agent) {
         return is(agent.servers())
-                || (agent == Agent.CONSUL ? runs.contains(Components.CONSUL_CLIENT) : is(Role.NOMAD_CLIENT));
+                || (agent == Agent.CONSUL ? runs.contains(ComponentNames.CONSUL_CLIENT) : is(Role.NOMAD_CLIENT));
     }
 
     /** Its roles, in the order of {@link Role}; at least one. */

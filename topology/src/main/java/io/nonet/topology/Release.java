@@ -3,6 +3,7 @@ package io.nonet.topology;
 import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
+import io.nonet.topology.VersionFact.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,17 +17,6 @@ import java.util.stream.Stream;
  * @param remark why it is refused or doubtful, as the end of a sentence that begins with its name; else empty
  */
 public record Release(Agent agent, String version, Standing standing, String remark) {
-    /** Whether Nonet launches clusters of a release, and whether it was tested. */
-    public enum Standing {
-        /** The scenarios passed on it. */
-        TESTED,
-        /** Not tested; no problem is known. */
-        UNTESTED,
-        /** It has a known bug that may affect tests. */
-        DOUBTFUL,
-        /** Nonet does not launch it. */
-        REFUSED
-    }
 
     private static final List<Release> TESTED = List.of(
             new Release(CONSUL, "1.13.9", Standing.TESTED, ""),

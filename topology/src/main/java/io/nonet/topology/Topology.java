@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,17 +63,11 @@ public record Topology(
         boolean clientDisks,
         List<List<NodeSpec>> earlierNodes,
         Optional<AgentProfiles> like) {
-    static final int MOST_CLIENTS = 50;
     /** Five, and two that replace some of them. */
     private static final int MOST_SERVERS = 7;
 
-    static final int LONGEST_LABEL = 63;
-    static final int LONGEST_NAME = 40;
-
     /** The network of the containers in a Nomad client's own Docker engine, as the image's dockerd service sets it. */
     static final String ENGINE_BRIDGE = "172.31.255.0/24";
-
-    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
 
     /**
      * @throws TopologyException if a rule is broken: names are DNS labels; there are 1, 3 or 5 Nomad servers, and 0 to 50 clients; 1,
@@ -82,20 +75,20 @@ public record Topology(
      *     subnet, if given, is large enough and does not overlap the one that the clients' Docker engines use
      */
     public Topology {
-        requireLabel("name", requireNonNull(name, "name"), LONGEST_NAME);
-        requireLabel("datacenter", requireNonNull(datacenter, "datacenter"), LONGEST_LABEL);
-        requireLabel("region", requireNonNull(region, "region"), LONGEST_LABEL);
+        TopologyRules.requireLabel("name", requireNonNull(name, "name"), TopologyRules.LONGEST_NAME);
+        TopologyRules.requireLabel("datacenter", requireNonNull(datacenter, "datacenter"), TopologyRules.LONGEST_LABEL);
+        TopologyRules.requireLabel("region", requireNonNull(region, "region"), TopologyRules.LONGEST_LABEL);
         nodes = List.copyOf(nodes);
         earlierNodes = earlierNodes.stream().map(List::copyOf).toList();
         requireServers(nodes, !earlierNodes.isEmpty());
         requireUniqueNames(nodes);
         requireNonNull(versions, "versions");
         requireRaftMultiplier(raftMultiplier);
-        requireDrivers(drivers);
+        TopologyRules.requireDrivers(drivers);
         // An ordered set, so that the same topology always gives the same files.
         drivers = Collections.unmodifiableSet(EnumSet.copyOf(drivers));
         if (subnet.isPresent()) {
-            Addresses.requireRoom(subnet.get(), nodes.size());
+            TopologyRules.requireRoom(subnet.get(), nodes.size());
             requireNoOverlapWithEngines(subnet.get(), drivers);
             for (NodeSpec node : nodes) {
                 requireNoOverlapWithEngines(subnet.get(), node.client().drivers());
@@ -427,15 +420,6 @@ public record Topology(
                 });
     }
 
-    static void requireLabel(String rule, String name, int longest) {
-        if (name.length() > longest || !LABEL.matcher(name).matches()) {
-            throw new TopologyException(
-                    rule,
-                    "1 to " + longest + " of a-z, 0-9 and '-', beginning and ending with a letter or digit",
-                    "\"" + name + "\"");
-        }
-    }
-
     private static void requireServers(List<NodeSpec> nodes, boolean isRunning) {
         boolean hasConsul = nodes.stream().anyMatch(node -> node.runs(Agent.CONSUL));
         for (Role role : List.of(Role.NOMAD_SERVER, Role.CONSUL_SERVER, Role.NOMAD_CLIENT)) {
@@ -444,7 +428,7 @@ public record Topology(
                 continue;
             }
             if (isRunning && role != Role.NOMAD_CLIENT) {
-                requireRange(role.label() + "s", count, 1, MOST_SERVERS);
+                TopologyRules.requireRange(role.label() + "s", count, 1, MOST_SERVERS);
             } else {
                 requireCount(role, count);
             }
@@ -459,7 +443,7 @@ public record Topology(
 
     static void requireCount(Role role, int count) {
         if (role == Role.NOMAD_CLIENT) {
-            requireRange(role.label() + "s", count, 0, MOST_CLIENTS);
+            TopologyRules.requireRange(role.label() + "s", count, 0, TopologyRules.MOST_CLIENTS);
         } else if (!Set.of(1, 3, 5).contains(count)) {
             throw new TopologyException(role.label() + "s", "1, 3 or 5", String.valueOf(count))
                     .saying(whyNot(role == Role.CONSUL_SERVER ? Agent.CONSUL : Agent.NOMAD, count));
@@ -482,13 +466,7 @@ public record Topology(
     }
 
     static void requireRaftMultiplier(int multiplier) {
-        requireRange("raft-multiplier", multiplier, 1, 10);
-    }
-
-    static void requireDrivers(Set<Driver> drivers) {
-        if (drivers.isEmpty()) {
-            throw new TopologyException("drivers", "at least one of docker, exec, raw_exec", "none");
-        }
+        TopologyRules.requireRange("raft-multiplier", multiplier, 1, 10);
     }
 
     private static void requireNoOverlapWithEngines(Subnet subnet, Set<Driver> drivers) {
@@ -497,12 +475,6 @@ public record Topology(
                     "subnet",
                     "a network apart from " + ENGINE_BRIDGE + ", which the Docker engines of the Nomad clients use",
                     subnet.toString());
-        }
-    }
-
-    static void requireRange(String rule, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new TopologyException(rule, "a number from " + least + " to " + most, String.valueOf(value));
         }
     }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.Allowed;
-import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.ComponentNames;
 import io.nonet.topology.internal.DerivedCluster;
 import io.nonet.topology.internal.Remarks;
 import io.nonet.topology.internal.template.AgentTexts;
@@ -142,21 +142,21 @@ public final class TopologyBuilder {
 
     /** The cluster's name: a DNS label of at most 40 characters. */
     public TopologyBuilder name(String value) {
-        Topology.requireLabel("name", value, Topology.LONGEST_NAME);
+        TopologyRules.requireLabel("name", value, TopologyRules.LONGEST_NAME);
         name = value;
         return this;
     }
 
     /** The datacenter of Consul and Nomad: a DNS label. */
     public TopologyBuilder datacenter(String value) {
-        Topology.requireLabel("datacenter", value, Topology.LONGEST_LABEL);
+        TopologyRules.requireLabel("datacenter", value, TopologyRules.LONGEST_LABEL);
         datacenter = value;
         return this;
     }
 
     /** The region of Nomad: a DNS label. */
     public TopologyBuilder region(String value) {
-        Topology.requireLabel("region", value, Topology.LONGEST_LABEL);
+        TopologyRules.requireLabel("region", value, TopologyRules.LONGEST_LABEL);
         region = value;
         return this;
     }
@@ -276,7 +276,7 @@ public final class TopologyBuilder {
 
     /** Names the nodes of a role {@code prefix-0}, {@code prefix-1} and so on; a DNS label of at most 40 characters. */
     public TopologyBuilder namePrefix(Role role, String prefix) {
-        Topology.requireLabel(NODE_NAMES + role.label(), prefix, Topology.LONGEST_NAME);
+        TopologyRules.requireLabel(NODE_NAMES + role.label(), prefix, TopologyRules.LONGEST_NAME);
         prefixes.put(role, prefix);
         names.computeIfPresent(role, (unused, old) -> numbered(role, old.size()));
         return this;
@@ -311,7 +311,7 @@ public final class TopologyBuilder {
 
     /** The task drivers of the Nomad clients; at least one. */
     public TopologyBuilder drivers(Set<Driver> value) {
-        Topology.requireDrivers(value);
+        TopologyRules.requireDrivers(value);
         drivers = EnumSet.copyOf(value);
         return this;
     }
@@ -376,14 +376,14 @@ public final class TopologyBuilder {
 
     private static List<String> withoutConsul(NodeSpec node) {
         return node.runs().stream()
-                .filter(name -> !name.equals(Role.CONSUL_SERVER.label()) && !name.equals(Components.CONSUL_CLIENT))
+                .filter(name -> !name.equals(Role.CONSUL_SERVER.label()) && !name.equals(ComponentNames.CONSUL_CLIENT))
                 .toList();
     }
 
     private static boolean isPlain(NodeSpec node) {
         return node.client().equals(ClientSettings.DEFAULT)
                 && node.runs().stream()
-                                .filter(name -> !name.equals(Components.CONSUL_CLIENT))
+                                .filter(name -> !name.equals(ComponentNames.CONSUL_CLIENT))
                                 .count()
                         == 1;
     }

@@ -1,6 +1,5 @@
 package io.nonet.topology;
 
-import io.nonet.topology.Release.Standing;
 import java.util.List;
 
 /**
@@ -14,6 +13,18 @@ import java.util.List;
  */
 public record VersionFact(
         Agent agent, String versions, String behaviour, String source, Standing standing, String response) {
+    /** Whether Nonet launches clusters of a release, and whether it was tested. */
+    public enum Standing {
+        /** The scenarios passed on it. */
+        TESTED,
+        /** Not tested; no problem is known. */
+        UNTESTED,
+        /** It has a known bug that may affect tests. */
+        DOUBTFUL,
+        /** Nonet does not launch it. */
+        REFUSED
+    }
+
     /** Whether a version behaves so. A pre-release or a build of one's own counts as the release with its numbers. */
     public boolean holdsFor(String version) {
         return alternatives().stream()

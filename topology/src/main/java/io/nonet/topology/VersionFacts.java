@@ -3,7 +3,7 @@ package io.nonet.topology;
 import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
-import io.nonet.topology.Release.Standing;
+import io.nonet.topology.VersionFact.Standing;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -26,16 +26,6 @@ public record Versions(String consul, String nomad) {
         requireVersion(Agent.NOMAD, nomad);
     }
 
-    /** Whether Consul's servers open one more gRPC port unless {@code ports.grpc_tls} is -1. Older versions refuse that key. */
-    public boolean hasGrpcTlsPort() {
-        return VersionFacts.GRPC_TLS_PORT.holdsFor(consul);
-    }
-
-    /** Whether job files use {@code disconnect} instead of {@code max_client_disconnect}, which Nomad 1.10 silently ignores. */
-    public boolean hasDisconnectBlock() {
-        return VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad);
-    }
-
     /** These versions, with that of one agent replaced. */
     public Versions with(Agent agent, String version) {
         return agent == Agent.CONSUL ? new Versions(version, nomad) : new Versions(consul, version);

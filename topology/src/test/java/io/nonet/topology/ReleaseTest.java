@@ -2,7 +2,7 @@ package io.nonet.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.topology.Release.Standing;
+import io.nonet.topology.VersionFact.Standing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package io.nonet.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.topology.Release.Standing;
+import io.nonet.topology.VersionFact.Standing;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,5 +100,13 @@ class VersionFactsTest {
         assertThat(VersionFacts.suggestedNomad())
                 .extracting(version -> Release.of(Agent.NOMAD, version).standing())
                 .isSubsetOf(Standing.TESTED, Standing.UNTESTED);
+    }
+
+    @Test
+    void aSettingExistsOnlyFromItsVersionOn() {
+        assertThat(VersionFacts.GRPC_TLS_PORT.holdsFor("1.13.9")).isFalse();
+        assertThat(VersionFacts.DISCONNECT_BLOCK.holdsFor("1.14.0")).isTrue();
+        assertThat(VersionFacts.DISCONNECT_BLOCK.holdsFor(Versions.DEFAULT.nomad()))
+                .isFalse();
     }
 }

@@ -56,12 +56,4 @@ class VersionsTest {
     void comparesVersionsAsNumbers(String consul, boolean atLeast) {
         assertThat(VersionNumber.of(consul).isAtLeast("1.14")).isEqualTo(atLeast);
     }
-
-    @Test
-    void changesBelongToOneAgent() {
-        Versions versions = new Versions("1.13.9", "1.14.0");
-        assertThat(versions.hasGrpcTlsPort()).isFalse();
-        assertThat(versions.hasDisconnectBlock()).isTrue();
-        assertThat(Versions.DEFAULT.hasDisconnectBlock()).isFalse();
-    }
 }

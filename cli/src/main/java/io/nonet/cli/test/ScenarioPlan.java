@@ -13,7 +13,7 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
-import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.ComponentNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,7 +130,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
         }
         List<String> taken = topology.nodes().stream().map(NodeSpec::name).toList();
         String role = Role.NOMAD_CLIENT.label();
-        List<String> runs = topology.hasConsul() ? List.of(Components.CONSUL_CLIENT, role) : List.of(role);
+        List<String> runs = topology.hasConsul() ? List.of(ComponentNames.CONSUL_CLIENT, role) : List.of(role);
         Stream<NodeSpec> copies = Stream.iterate(0, number -> number + 1)
                 .map(number -> role + "-" + number)
                 .filter(name -> !taken.contains(name))

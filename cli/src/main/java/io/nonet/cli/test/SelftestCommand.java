@@ -16,6 +16,7 @@ import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ public final class SelftestCommand extends CliCommand {
         context.warnOfDroplets();
         context.host().buildImages(topology);
         warn(Release.of(topology).stream()
-                .filter(release -> release.standing() == Release.Standing.DOUBTFUL)
+                .filter(release -> release.standing() == VersionFact.Standing.DOUBTFUL)
                 .flatMap(release -> release.warning().stream())
                 .toList());
         try {

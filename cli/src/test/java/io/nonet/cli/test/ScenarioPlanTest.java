@@ -16,7 +16,7 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -247,7 +247,7 @@ class ScenarioPlanTest {
         assertThat(topology.nomadClients(Driver.RAW_EXEC)).hasSize(3).allSatisfy(client -> {
             assertThat(topology.datacenter(client)).isEqualTo("dc1");
             assertThat(client.client().pool()).isEmpty();
-            assertThat(AgentSettings.of(topology, client, NOMAD).text("client.max_kill_timeout"))
+            assertThat(EffectiveSettings.of(topology, client, NOMAD).text("client.max_kill_timeout"))
                     .hasValue("45s");
         });
         assertThat(terminal.said()).contains("scenario " + scenario);

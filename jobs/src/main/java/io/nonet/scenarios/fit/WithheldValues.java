@@ -5,7 +5,7 @@ import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.MissingValue;
-import io.nonet.topology.internal.Withheld;
+import io.nonet.topology.internal.RevealedValues;
 import java.util.List;
 
 /** Gives clients like the user's the values that jobs need and that Nonet has masked or assumed, since that must not count against a job. */
@@ -17,7 +17,7 @@ final class WithheldValues {
                 .flatMap(job -> job.model().groups().stream())
                 .flatMap(group -> Constraint.onClients(group).stream())
                 .toList();
-        Topology topology = Withheld.reveal(base, (key, stated, isSecret) -> {
+        Topology topology = RevealedValues.reveal(base, (key, stated, isSecret) -> {
             List<Constraint> about = all.stream()
                     .filter(one ->
                             ClientOffer.keyOf(one.property().orElseThrow()).equals(key))

@@ -4,7 +4,6 @@ import static io.nonet.scenarios.consistency.Promise.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.chaos.history.History;
@@ -13,7 +12,6 @@ import io.nonet.chaos.judge.Budget;
 import io.nonet.chaos.judge.Judge;
 import io.nonet.chaos.judge.Judgement;
 import io.nonet.chaos.judge.Ruling;
-import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.workload.RunningWorkload;
 import io.nonet.chaos.workload.Workload;
 import io.nonet.client.consul.Consistency;
@@ -30,7 +28,6 @@ import io.nonet.scenarios.RaftSteps;
 import io.nonet.scenarios.consistency.Promise.Guarantee;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +64,7 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
     @ParameterizedTest(name = "{displayName}: {0}")
     @DisplayName("Consul keeps its consistency promises")
     @EnumSource
-    void consulKeepsItsPromises(Disturbance disturbance) {
+    void consulKeepsItsPromises(ServerFault disturbance) {
         RaftSteps raft = RaftSteps.consul(cluster, story);
         NodeSpec leader = raft.leader();
         List<String> followers = names(without(leader, cluster.topology().consulServers()));
@@ -177,7 +174,7 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
                 () -> assertThat(judged.windows())
                         .as("operations that break this promise")
                         .isEmpty());
-        if (promise.mode() == Consistency.STALE && promise.disturbance() == Disturbance.FOLLOWER_ISOLATED) {
+        if (promise.mode() == Consistency.STALE && promise.disturbance() == ServerFault.FOLLOWER_ISOLATED) {
             // Without a fault a follower is only milliseconds behind.
             check("the isolated follower returned old values", TimingError.unless(() -> assertThat(relaxed.figures())
                     .hasEntrySatisfying("oldest, ns", oldest -> assertThat(oldest)
@@ -216,45 +213,5 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
         }
         raft.awaitCaughtUp(server, leaderIndex);
         step("wait until all servers are healthy", () -> Readiness.of(cluster).heal(READY_AGAIN));
-    }
-
-    /** The faults of Consul's servers during which clients read and write. */
-    enum Disturbance {
-        /** The leader is cut off from all nodes, and believes that it leads until its lease ends. */
-        LEADER_ISOLATED,
-        /** The leader is paused, and still believes that it leads when it resumes. */
-        LEADER_FROZEN,
-        FOLLOWER_ISOLATED,
-        /** The leader and one follower no longer reach each other; the other follower reaches both. */
-        BRIDGE,
-        /** The leader can only receive. */
-        ONE_WAY,
-        /** The leader's agent is killed, and starts again only when the fault is healed. */
-        LEADER_KILLED,
-        ROLLING_RESTART;
-
-        @Override
-        public String toString() {
-            return label(this);
-        }
-
-        /**
-         * The fault to inject; empty for {@link #ROLLING_RESTART}.
-         *
-         * @param followers in the order of the topology, at least one; a fault of one follower hits the first
-         */
-        Optional<Fault> fault(Topology topology, String leader, List<String> followers) {
-            String follower = followers.get(0);
-            return switch (this) {
-                case LEADER_ISOLATED -> Optional.of(NetworkFault.drop(Partition.isolate(topology, leader)));
-                case FOLLOWER_ISOLATED -> Optional.of(NetworkFault.drop(Partition.isolate(topology, follower)));
-                case BRIDGE ->
-                    Optional.of(NetworkFault.drop(Partition.split(List.of(List.of(leader), List.of(follower)))));
-                case ONE_WAY -> Optional.of(NetworkFault.drop(Partition.oneWay(List.of(leader), followers)));
-                case LEADER_FROZEN -> Optional.of(new ProcessFault(leader, Service.CONSUL, Action.PAUSE));
-                case LEADER_KILLED -> Optional.of(new ProcessFault(leader, Service.CONSUL, Action.KILL));
-                case ROLLING_RESTART -> Optional.empty();
-            };
-        }
     }
 }

@@ -4,13 +4,12 @@ import io.nonet.chaos.judge.Judgement;
 import io.nonet.chaos.judge.Ruling;
 import io.nonet.client.consul.Consistency;
 import io.nonet.observe.Observation.Promised;
-import io.nonet.scenarios.consistency.ConsistencyScenario.Disturbance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** What Consul promises to clients that read in a consistency mode during a fault of its servers. */
-record Promise(Consistency mode, Disturbance disturbance) {
+record Promise(Consistency mode, ServerFault disturbance) {
     private static final String DOCUMENTATION = "https://github.com/hashicorp/consul/blob/v1.14.3/website/content/";
     private static final String MODES = DOCUMENTATION + "api-docs/features/consistency.mdx";
     private static final String CONSENSUS = DOCUMENTATION + "docs/architecture/consensus.mdx";
@@ -49,7 +48,7 @@ record Promise(Consistency mode, Disturbance disturbance) {
     List<Citation> sources() {
         List<Citation> sources = new ArrayList<>(sourcesOfMode());
         sources.add(WRITES);
-        if (disturbance == Disturbance.ROLLING_RESTART) {
+        if (disturbance == ServerFault.ROLLING_RESTART) {
             sources.add(RESTARTS);
         }
         return sources;

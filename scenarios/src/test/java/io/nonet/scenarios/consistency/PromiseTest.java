@@ -3,7 +3,6 @@ package io.nonet.scenarios.consistency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.consul.Consistency;
-import io.nonet.scenarios.consistency.ConsistencyScenario.Disturbance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,11 +29,11 @@ class PromiseTest {
         assertThat(table())
                 .extracting(promise -> promise.mode() + " " + promise.disturbance())
                 .doesNotHaveDuplicates()
-                .hasSize(3 * Disturbance.values().length);
+                .hasSize(3 * ServerFault.values().length);
     }
 
     private static List<Promise> table() {
-        return Arrays.stream(Disturbance.values())
+        return Arrays.stream(ServerFault.values())
                 .flatMap(disturbance -> Arrays.stream(Consistency.values()).map(mode -> new Promise(mode, disturbance)))
                 .toList();
     }

@@ -14,6 +14,7 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.ConsulComponent;
 import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.internal.WrittenFiles;
 import io.nonet.topology.pki.ClusterSecrets;
 import io.nonet.topology.pki.Identity;
 import java.io.UncheckedIOException;
@@ -37,17 +38,18 @@ public final class MachineFiles {
      */
     public static List<MachineFile> render(
             Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
-        Map<String, NodeFiles.Text> ofComponents = NodeFiles.render(topology, node, addresses, new NodeFiles.Secrets() {
-            @Override
-            public String gossipKey(Agent agent) {
-                return agent == Agent.CONSUL ? secrets.consulGossipKey() : secrets.nomadGossipKey();
-            }
+        Map<String, NodeFiles.Text> ofComponents = WrittenFiles.asLaunched(topology)
+                .render(node, addresses, new NodeFiles.Secrets() {
+                    @Override
+                    public String gossipKey(Agent agent) {
+                        return agent == Agent.CONSUL ? secrets.consulGossipKey() : secrets.nomadGossipKey();
+                    }
 
-            @Override
-            public String token(String name) {
-                return requireNonNull(secrets.tokens().get(name), "the token " + name);
-            }
-        });
+                    @Override
+                    public String token(String name) {
+                        return requireNonNull(secrets.tokens().get(name), "the token " + name);
+                    }
+                });
         List<MachineFile> files = new ArrayList<>(certificates(node, secrets));
         ofComponents.forEach((path, text) -> files.add(new MachineFile(path, text.content(), text.mode())));
         for (Agent agent : Agent.values()) {

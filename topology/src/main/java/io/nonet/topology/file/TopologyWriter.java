@@ -9,7 +9,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.ComponentNames;
 import io.nonet.topology.internal.StatedProfile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,7 +113,10 @@ final class TopologyWriter {
             int number = numbers.merge(kind, 1, Integer::sum);
             line(1, number == 1 ? kind : kind + "-" + number, "");
             line(2, "names", list(alike.stream().map(NodeSpec::name)));
-            line(2, "runs", list(alike.get(0).runs().stream().filter(name -> !name.equals(Components.CONSUL_CLIENT))));
+            line(
+                    2,
+                    "runs",
+                    list(alike.get(0).runs().stream().filter(name -> !name.equals(ComponentNames.CONSUL_CLIENT))));
             client(alike.get(0).client());
         }
     }

@@ -5,6 +5,7 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.AgentProfiles.Profile;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -74,7 +75,8 @@ public record AgentChange(Topology from, Topology to) {
         }
         if (from.connect()
                 && !written.areUsers(Agent.CONSUL)
-                && from.versions().hasGrpcTlsPort() != to.versions().hasGrpcTlsPort()) {
+                && VersionFacts.GRPC_TLS_PORT.holdsFor(from.versions().consul())
+                        != VersionFacts.GRPC_TLS_PORT.holdsFor(to.versions().consul())) {
             found.add(new Difference(
                     Agent.CONSUL,
                     "ports.grpc_tls",
@@ -112,7 +114,7 @@ public record AgentChange(Topology from, Topology to) {
 
     private static List<String> texts(Topology topology) {
         return profiles(topology).stream()
-                .flatMap(profile -> topology.like().orElseThrow().withheld().texts(profile).stream())
+                .flatMap(profile -> topology.like().orElseThrow().texts(profile).stream())
                 .map(AgentText::text)
                 .toList();
     }

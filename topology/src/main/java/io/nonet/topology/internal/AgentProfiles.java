@@ -4,7 +4,6 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
-import io.nonet.topology.Topology;
 import io.nonet.topology.VersionRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -92,12 +91,18 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 agent, files(agent, node).stream().map(CleanFile::settings).toList());
     }
 
-    /** The same, as the version of that node merges them. */
-    public AgentSettings settings(Topology topology, Agent agent, NodeSpec node) {
-        return Merge.of(
-                agent,
-                files(agent, node).stream().map(CleanFile::settings).toList(),
-                topology.versions(node).of(agent));
+    /** Returns all settings that the user's files state for a profile, including those that no node gets. */
+    List<AgentSetting> stated(Profile profile) {
+        return withheld.stated().getOrDefault(nameOf(profile), List.of());
+    }
+
+    /** Returns the user's files from which a profile was made. */
+    List<AgentText> texts(Profile profile) {
+        return withheld.texts().getOrDefault(nameOf(profile), List.of());
+    }
+
+    private static String nameOf(Profile profile) {
+        return Withheld.nameOf(profile.agent(), profile.nodes().get(0));
     }
 
     /** The values that a client's files state and it does not get; see {@link Withheld}. */
@@ -144,7 +149,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
     }
 
     private static String clientOf(Agent agent) {
-        return agent == Agent.CONSUL ? Components.CONSUL_CLIENT : Role.NOMAD_CLIENT.label();
+        return agent == Agent.CONSUL ? ComponentNames.CONSUL_CLIENT : Role.NOMAD_CLIENT.label();
     }
 
     Optional<Profile> nearest(Agent agent, String component, NodeSpec node) {

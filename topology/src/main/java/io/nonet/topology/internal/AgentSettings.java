@@ -1,11 +1,6 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,20 +9,6 @@ import java.util.stream.Stream;
 public record AgentSettings(List<AgentSetting> all) {
     public AgentSettings {
         all = List.copyOf(all);
-    }
-
-    /** What the files of an agent say at the launch, with placeholders for the addresses and secrets that Nonet adds. */
-    public static AgentSettings of(Topology topology, NodeSpec node, Agent agent) {
-        List<List<AgentSetting>> files = new ArrayList<>();
-        files(topology, node, agent).forEach((name, text) -> files.add(ConfigurationReader.read(name, text)));
-        topology.configurationOf(agent, node)
-                .forEach(file -> files.add(ConfigurationReader.read(file.name(), file.text())));
-        return Merge.of(agent, files, topology.versions(node).of(agent));
-    }
-
-    /** The texts of those that Nonet writes, in the order of their names. */
-    public static Map<String, String> files(Topology topology, NodeSpec node, Agent agent) {
-        return WrittenFiles.asLaunched(topology).textsOf(node, agent);
     }
 
     /** Those of a file without the blocks that have keys. */

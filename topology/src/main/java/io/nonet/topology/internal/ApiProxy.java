@@ -78,7 +78,7 @@ public final class ApiProxy {
                         ? Stream.of(
                                 plain,
                                 own.port("https", -1),
-                                own.port("grpc_tls", Connect.GRPC_TLS),
+                                own.port("grpc_tls", ConsulComponent.GRPC_TLS),
                                 own.port("server", Port.CONSUL_RPC.number()),
                                 own.port("serf_lan", Port.CONSUL_SERF.number()),
                                 own.port("serf_wan", 8302))

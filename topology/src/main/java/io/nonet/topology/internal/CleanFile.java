@@ -17,7 +17,7 @@ record CleanFile(String name, List<AgentSetting> settings) {
     private static final String HEADING = "# From ";
 
     CleanFile {
-        name = LikeSummary.printable(name);
+        name = MessageText.printable(name);
         settings = List.copyOf(settings);
     }
 

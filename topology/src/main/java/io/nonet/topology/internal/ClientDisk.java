@@ -16,11 +16,6 @@ public final class ClientDisk implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return topology.clientDisks() && node.is(Role.NOMAD_CLIENT);
     }

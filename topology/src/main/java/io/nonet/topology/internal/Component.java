@@ -15,11 +15,7 @@ public interface Component {
     /** Its name in a group's {@code runs}, such as {@code nomad-client}. */
     String name();
 
-    /** Whether a group can name it. Nodes get the other components by the rule in {@link #runsOn}. */
-    default boolean isChosenByName() {
-        return true;
-    }
-
+    /** Whether a node runs it. A component that is not among the {@link ComponentNames} overrides this with a rule of its own. */
     default boolean runsOn(Topology topology, NodeSpec node) {
         return node.runs().contains(name());
     }

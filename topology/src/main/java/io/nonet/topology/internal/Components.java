@@ -2,8 +2,8 @@ package io.nonet.topology.internal;
 
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +30,7 @@ public final class Components {
             new VaultAccess(),
             new ClientDisk());
 
-    /** The name of Consul's agent in client mode, which is the only agent that is no {@link Role}. */
-    public static final String CONSUL_CLIENT = "consul-client";
-
     private Components() {}
-
-    /** The names that a node's {@link NodeSpec#runs} may have, in order. */
-    public static List<String> names() {
-        return ALL.stream()
-                .filter(Component::isChosenByName)
-                .map(Component::name)
-                .toList();
-    }
 
     public static List<Component> of(Topology topology, NodeSpec node) {
         return ALL.stream()
@@ -85,5 +74,19 @@ public final class Components {
         Map<String, String> joined = new TreeMap<>();
         rules.forEach((token, lines) -> joined.put(token, String.join("\n", lines) + "\n"));
         return joined;
+    }
+
+    /** The names of all tokens of a cluster that have a secret. There are none without ACLs and Vault. */
+    public static List<String> tokenNames(Topology topology) {
+        List<String> names = new ArrayList<>();
+        if (topology.acl()) {
+            topology.agents().forEach(agent -> names.add(TokenNames.operator(agent)));
+        }
+        names.addAll(consulTokens(topology).keySet());
+        names.remove(TokenNames.ANONYMOUS);
+        if (topology.vault()) {
+            names.addAll(List.of(TokenNames.VAULT_OPERATOR, TokenNames.NOMAD_IN_VAULT));
+        }
+        return List.copyOf(names);
     }
 }

@@ -12,17 +12,10 @@ import java.util.TreeMap;
 
 /** What Nomad's agents need for Consul's service mesh: gRPC for Envoy on clients, and rights on servers. */
 final class Connect implements Component {
-    static final int GRPC = 8502;
-    static final int GRPC_TLS = 8503;
 
     @Override
     public String name() {
         return "connect";
-    }
-
-    @Override
-    public boolean isChosenByName() {
-        return false;
     }
 
     @Override
@@ -60,11 +53,13 @@ final class Connect implements Component {
         }
         ObjectNode consul = files.configuration(NodeFiles.CONSUL);
         consul.withObject("/connect").put("enabled", true);
-        consul.withObject("/ports").put("grpc", GRPC);
+        consul.withObject("/ports").put("grpc", ConsulComponent.GRPC);
         // Before 1.14 the only port has TLS, and Envoy has no certificate for it.
         consul.withObject("/tls/grpc").put("verify_incoming", false);
         ConsulComponent.setVersionKeys(consul, files.topology.versions(files.node));
-        files.configuration(NodeFiles.NOMAD).withObject("/consul").put("grpc_address", "127.0.0.1:" + GRPC);
-        files.reservedPorts.add(GRPC + "-" + GRPC_TLS);
+        files.configuration(NodeFiles.NOMAD)
+                .withObject("/consul")
+                .put("grpc_address", "127.0.0.1:" + ConsulComponent.GRPC);
+        files.reservedPorts.add(ConsulComponent.GRPC + "-" + ConsulComponent.GRPC_TLS);
     }
 }

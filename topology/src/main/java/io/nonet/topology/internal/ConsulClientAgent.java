@@ -8,7 +8,7 @@ import java.util.List;
 final class ConsulClientAgent extends ConsulComponent {
     @Override
     public String name() {
-        return Components.CONSUL_CLIENT;
+        return ComponentNames.CONSUL_CLIENT;
     }
 
     @Override

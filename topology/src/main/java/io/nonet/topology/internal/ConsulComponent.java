@@ -13,6 +13,11 @@ import java.util.Optional;
 
 /** What Consul's agent needs in either mode. */
 public abstract class ConsulComponent implements Component {
+    /** The gRPC ports that a Consul agent opens for Connect, without and with TLS. */
+    static final int GRPC = 8502;
+
+    static final int GRPC_TLS = 8503;
+
     private static final int OFF = -1;
 
     ConsulComponent() {}
@@ -105,9 +110,9 @@ public abstract class ConsulComponent implements Component {
     /** Sets or removes the keys of a configuration that only some versions of Consul know. */
     public static void setVersionKeys(ObjectNode config, Versions versions) {
         ObjectNode ports = config.withObject("/ports");
-        if (versions.hasGrpcTlsPort()) {
+        if (VersionFacts.GRPC_TLS_PORT.holdsFor(versions.consul())) {
             // Nomad places a sidecar only where this port is open, though Envoy uses the other.
-            ports.put("grpc_tls", ports.path("grpc").asInt() == Connect.GRPC ? Connect.GRPC_TLS : OFF);
+            ports.put("grpc_tls", ports.path("grpc").asInt() == GRPC ? GRPC_TLS : OFF);
         } else {
             ports.remove("grpc_tls");
         }

@@ -72,7 +72,7 @@ public record DerivedCluster(
         SourceFiles sources = remarks.sources.with(files);
         List<String> unset = sources.unset().stream().sorted().toList();
         if (!unset.isEmpty()) {
-            remarks.assume("the templates' own defaults for " + LikeSummary.some(unset) + ", which no file sets");
+            remarks.assume("the templates' own defaults for " + MessageText.some(unset) + ", which no file sets");
         }
 
         HonouredSettings filter = new HonouredSettings(files, remarks);

@@ -135,7 +135,8 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
 
     List<String> runs() {
         List<String> runs = new ArrayList<>();
-        consul.ifPresent(agent -> runs.add(agent.isServer() ? Role.CONSUL_SERVER.label() : Components.CONSUL_CLIENT));
+        consul.ifPresent(
+                agent -> runs.add(agent.isServer() ? Role.CONSUL_SERVER.label() : ComponentNames.CONSUL_CLIENT));
         nomad.filter(ConfiguredAgent::isServer).ifPresent(agent -> runs.add(Role.NOMAD_SERVER.label()));
         nomad.filter(ConfiguredAgent::isClient).ifPresent(agent -> runs.add(Role.NOMAD_CLIENT.label()));
         return runs;

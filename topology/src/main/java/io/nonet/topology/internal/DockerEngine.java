@@ -34,11 +34,6 @@ final class DockerEngine implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return topology.drivers(node).contains(Driver.DOCKER);
     }

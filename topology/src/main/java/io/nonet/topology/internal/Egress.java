@@ -69,11 +69,6 @@ public final class Egress implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return isFiltered(topology);
     }

@@ -127,7 +127,7 @@ final class HonouredSettings {
         Row row = found.get();
         if (row.treatment() == Treatment.REPLACED) {
             note(Outcome.REPLACED, setting, MissingValue.shown(row.nameOf(setting)), row.detail());
-        } else if (UserBehaviour.isTooQuiet(setting)) {
+        } else if (isTooQuiet(setting)) {
             note(Outcome.REPLACED, setting, setting.key(), "nonet");
             remarks.assume("the log level INFO in place of a quieter one, since scenarios read the agents' logs");
         } else if (isMasked(setting)) {
@@ -247,5 +247,10 @@ final class HonouredSettings {
                                 setting.form() == Form.LIST ? setting.values() : List.of(text.split(" *, *", -1)));
                     default -> setting.with(Form.TEXT, List.of(text));
                 });
+    }
+
+    /** Whether a setting lowers the log level so far that scenarios cannot read from the logs who leads. */
+    static boolean isTooQuiet(AgentSetting setting) {
+        return setting.key().equals("log_level") && setting.text().matches("(?i)warn(ing)?|err(or)?|off");
     }
 }

@@ -27,13 +27,13 @@ public final class KeyCheck {
     public Optional<String> refusedValues(List<NodeSpec> nodes) {
         Set<Map<String, String>> seen = new HashSet<>();
         for (NodeSpec node : nodes) {
-            Map<String, String> files = new TreeMap<>(AgentSettings.files(topology, node, agent));
+            Map<String, String> files = new TreeMap<>(EffectiveSettings.files(topology, node, agent));
             files.keySet().removeIf(name -> !name.contains(".production."));
             files.put("0.hcl", least());
             Optional<String> refusal = seen.add(files) ? program.refusal(files) : Optional.empty();
             if (refusal.isPresent()) {
                 return Optional.of(placeIn(refusal.get(), node)
-                        + LikeSummary.printable(refusal.get().strip().replaceAll("\\s+", " ")));
+                        + MessageText.printable(refusal.get().strip().replaceAll("\\s+", " ")));
             }
         }
         return Optional.empty();
@@ -49,7 +49,7 @@ public final class KeyCheck {
                         && files.contains(note.place().replaceFirst(":\\d+$", "")))
                 .filter(note -> refusal.contains(note.key().replaceFirst(".*\\.", ""))
                         || (note.detail().length() > 4 && refusal.contains(note.detail())))
-                .map(note -> LikeSummary.printable(note.place()) + ": ")
+                .map(note -> MessageText.printable(note.place()) + ": ")
                 .findFirst()
                 .orElse("");
     }

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /** Tells what a cluster has taken from the user's agent files. It has the values of honoured settings, and no others. */
 public final class LikeSummary {
-    private static final int MOST_NAMED = 6;
 
     private LikeSummary() {}
 
@@ -39,7 +38,7 @@ public final class LikeSummary {
                 new ArrayList<>(List.of("like " + profiles.folder() + ": " + String.join("; ", shape(topology))));
         lines.addAll(files(topology, profiles));
         List<String> honoured = texts(notes, Outcome.HONOURED, Note::key);
-        lines.add("honoured: " + (honoured.isEmpty() ? "" : some(honoured) + ", and otherwise ")
+        lines.add("honoured: " + (honoured.isEmpty() ? "" : MessageText.some(honoured) + ", and otherwise ")
                 + "the vendors' defaults; Raft multiplier "
                 + topology.agents().stream()
                         .map(agent -> profiles.raftMultiplier(
@@ -66,7 +65,7 @@ public final class LikeSummary {
         add(
                 lines,
                 "skipped: ",
-                some(texts(
+                MessageText.some(texts(
                         notes.stream()
                                 .sorted(Comparator.comparing(
                                         note -> note.detail().equals(AgentFiles.FOREIGN)))
@@ -112,7 +111,7 @@ public final class LikeSummary {
             lines.add(
                     "warning: Nomad is stopped with SIGINT, as by the vendor's unit, so it leaves and drains only with leave_on_interrupt");
         }
-        return lines.stream().map(LikeSummary::printable).toList();
+        return lines.stream().map(MessageText::printable).toList();
     }
 
     /**
@@ -167,7 +166,7 @@ public final class LikeSummary {
                                                                     : " (" + note.detail() + ")"))
                                                     .strip())));
                 });
-        return lines.stream().map(LikeSummary::printable).toList();
+        return lines.stream().map(MessageText::printable).toList();
     }
 
     /** Nothing is honoured that no agent of this topology runs with. */
@@ -182,7 +181,7 @@ public final class LikeSummary {
             running.put(
                     agent,
                     topology.nodes(agent).stream()
-                            .map(node -> profiles.settings(topology, agent, node))
+                            .map(node -> EffectiveSettings.fromUser(topology, node, agent))
                             .toList());
             given.put(
                     agent,
@@ -256,7 +255,8 @@ public final class LikeSummary {
         }
         nodes.remove(List.of());
         return nodes.entrySet().stream()
-                .map(alike -> "files of " + some(alike.getValue()) + ": " + String.join(", ", alike.getKey()))
+                .map(alike ->
+                        "files of " + MessageText.some(alike.getValue()) + ": " + String.join(", ", alike.getKey()))
                 .toList();
     }
 
@@ -268,7 +268,7 @@ public final class LikeSummary {
                 .stream()
                 .map(roles -> roles.getValue() + " " + roles.getKey())
                 .collect(Collectors.joining(", ")));
-        add(parts, "datacenter ", some(topology.datacenters()));
+        add(parts, "datacenter ", MessageText.some(topology.datacenters()));
         add(parts, "region ", topology.region().equals("global") ? "" : topology.region());
         add(parts, "class ", ofClients(topology, node -> node.client().nodeClass().stream()));
         add(parts, "pool ", ofClients(topology, node -> node.client().pool().stream()));
@@ -283,7 +283,8 @@ public final class LikeSummary {
     }
 
     private static String ofClients(Topology topology, Function<NodeSpec, Stream<String>> names) {
-        return some(topology.nomadClients().stream().flatMap(names).distinct().toList());
+        return MessageText.some(
+                topology.nomadClients().stream().flatMap(names).distinct().toList());
     }
 
     private static List<String> texts(List<Note> notes, Outcome outcome, Function<Note, String> text) {
@@ -294,20 +295,9 @@ public final class LikeSummary {
                 .toList();
     }
 
-    static String some(List<String> names) {
-        return names.size() <= MOST_NAMED
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MOST_NAMED - 1)) + " and " + (names.size() - MOST_NAMED + 1)
-                        + " more";
-    }
-
     private static void add(List<String> lines, String label, String text) {
         if (!text.isEmpty()) {
             lines.add(label + text);
         }
-    }
-
-    static String printable(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
     }
 }

@@ -54,11 +54,6 @@ public final class Links implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return true;
     }

@@ -1,7 +1,6 @@
 package io.nonet.topology.internal;
 
 import io.nonet.topology.Agent;
-import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.AgentSetting.Form;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +34,8 @@ final class Merge {
         return of(agent, files, false);
     }
 
-    /** The same in one version. */
-    static AgentSettings of(Agent agent, List<List<AgentSetting>> files, String version) {
-        return of(agent, files, !VersionFacts.MERGES_TEMPLATE_BLOCKS.holdsFor(version));
-    }
-
-    private static AgentSettings of(Agent agent, List<List<AgentSetting>> files, boolean replacesTemplate) {
+    /** @param replacesTemplate whether a later {@code client.template} block replaces an earlier one, as in older versions of Nomad */
+    static AgentSettings of(Agent agent, List<List<AgentSetting>> files, boolean replacesTemplate) {
         List<AgentSetting> all = new ArrayList<>();
         for (List<AgentSetting> file : files) {
             for (AgentSetting block : file) {

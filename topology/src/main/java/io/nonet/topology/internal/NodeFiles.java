@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
-import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,7 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Collects the files that the components of one node write, and tells them about the node. Not thread-safe. */
 public final class NodeFiles {
@@ -66,41 +63,24 @@ public final class NodeFiles {
         }
     }
 
-    private NodeFiles(Topology topology, NodeSpec node, Addresses addresses, Secrets secrets) {
+    NodeFiles(Topology topology, NodeSpec node, Addresses addresses, List<ListenedLink> links, Secrets secrets) {
         this.topology = topology;
         this.node = node;
         this.addresses = addresses;
-        this.links = LinkTable.of(topology).at(node);
+        this.links = links;
         this.secrets = secrets;
     }
 
-    /** The files of all components of a node, by path. */
-    public static Map<String, Text> render(Topology topology, NodeSpec node, Addresses addresses, Secrets secrets) {
-        return WrittenFiles.asLaunched(topology).render(node, addresses, secrets);
-    }
-
-    /** @param asTheUser changes what the components have written */
-    static Map<String, Text> render(
-            Topology topology, NodeSpec node, Addresses addresses, Secrets secrets, Consumer<NodeFiles> asTheUser) {
-        NodeFiles files = new NodeFiles(topology, node, addresses, secrets);
-        files.variable("NODE", node.name());
-        files.variable("CLUSTER", topology.name());
-        Components.of(topology, node).forEach(component -> component.write(files));
-        if (node.is(Role.NOMAD_CLIENT)) {
-            files.variable("BEFORE_NOMAD", files.beforeNomad);
-            files.configuration(NOMAD)
-                    .withObject("/client/reserved")
-                    .put("reserved_ports", String.join(",", files.reservedPorts));
-        }
-        asTheUser.accept(files);
+    /** Returns all files by their paths. Call it once, after everything was added. */
+    Map<String, Text> finish() {
         StringBuilder environment = new StringBuilder();
-        files.variables.forEach((name, value) ->
+        variables.forEach((name, value) ->
                 environment.append(name).append('=').append(value).append('\n'));
-        files.file(ENVIRONMENT, environment.toString(), PUBLIC);
+        file(ENVIRONMENT, environment.toString(), PUBLIC);
         // The agents' JSON parser takes a quotation mark after "${" for part of the text.
-        files.configurations.forEach(
-                (path, json) -> files.file(path, json.toPrettyString().replace("${", "\\u0024{") + "\n", SECRET));
-        return files.files;
+        configurations.forEach(
+                (path, json) -> file(path, json.toPrettyString().replace("${", "\\u0024{") + "\n", SECRET));
+        return files;
     }
 
     /** One of the user's files with only its behaviour. An agent reads these in their order, right after Nonet's own. */

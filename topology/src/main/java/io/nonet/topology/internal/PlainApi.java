@@ -25,11 +25,6 @@ final class PlainApi implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return topology.plainApi() && node.is(Role.NOMAD_CLIENT);
     }

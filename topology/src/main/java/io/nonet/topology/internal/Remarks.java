@@ -102,8 +102,8 @@ public final class Remarks {
     void requireNoProblem(String folder) {
         questions.forEach((name, keys) -> refuse(
                 Obstacle.VALUES,
-                LikeSummary.printable(name + ": "
-                        + LikeSummary.some(keys.entrySet().stream()
+                MessageText.printable(name + ": "
+                        + MessageText.some(keys.entrySet().stream()
                                 .map(key -> key.getKey() + " (" + key.getValue() + ")")
                                 .toList()))));
         // What is wrong in a cluster that the user does not choose is of no interest.

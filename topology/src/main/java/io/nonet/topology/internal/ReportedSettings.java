@@ -132,7 +132,7 @@ public final class ReportedSettings {
                     && find(setting.at(setting.path().subList(0, 2))).isNull();
             (isGone ? differences : unreported).add(setting.key() + (isGone ? " is not set" : ""));
         } else if (!(isMultiplier ? isSame(setting.text() + "s", "duration", found) : matches(setting, row, found))) {
-            differences.add(LikeSummary.printable(
+            differences.add(MessageText.printable(
                     setting.key() + " is " + found + ", and not " + ConfigurationWriter.value(setting)));
         }
     }

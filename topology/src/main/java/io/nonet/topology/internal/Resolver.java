@@ -32,11 +32,6 @@ final class Resolver implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return node.is(Role.NOMAD_CLIENT);
     }

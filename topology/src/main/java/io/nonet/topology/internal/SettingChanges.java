@@ -62,7 +62,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
                     today.agent(),
                     key,
                     after.orElse(""),
-                    LikeSummary.printable(name + how + " (" + setting.place() + ")"),
+                    MessageText.printable(name + how + " (" + setting.place() + ")"),
                     isRehearsed));
         });
         List<AgentSetting> wasOpen = open(from, today);
@@ -75,7 +75,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
                         today.agent(),
                         one.key(),
                         "",
-                        LikeSummary.printable(
+                        MessageText.printable(
                                 MissingValue.shown(one.key()) + " (" + one.file() + "), which a template leaves open"),
                         false)));
         return found;
@@ -83,7 +83,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
 
     /** The settings that lack a value, and so get their default. */
     private static List<AgentSetting> open(Topology topology, Profile profile) {
-        return topology.like().orElseThrow().withheld().texts(profile).stream()
+        return topology.like().orElseThrow().texts(profile).stream()
                 .flatMap(text -> ConfigurationReader.read(text.file(), text.text()).stream()
                         .filter(setting -> setting.form() != Form.BLOCK)
                         .filter(setting -> MissingValue.isIn(setting.text())
@@ -102,7 +102,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
     /** The settings that count, by their keys. */
     private static Map<String, AgentSetting> stated(Topology topology, Profile profile) {
         Map<String, AgentSetting> byKey = new LinkedHashMap<>();
-        AgentSettings.innermost(topology.like().orElseThrow().withheld().stated(profile)).stream()
+        AgentSettings.innermost(topology.like().orElseThrow().stated(profile)).stream()
                 .filter(setting -> setting.form() != Form.BLOCK
                         || SettingTable.find(profile.agent(), setting)
                                 .filter(Row::isBlock)
@@ -147,7 +147,8 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
             return Optional.of(ConfigurationWriter.value(setting))
                     .filter(any -> isClient && row.get().detail().matches("groups|drivers|datacenter"));
         }
-        if (row.filter(one -> one.treatment() == Treatment.HONOURED).isEmpty() || UserBehaviour.isTooQuiet(setting)) {
+        if (row.filter(one -> one.treatment() == Treatment.HONOURED).isEmpty()
+                || HonouredSettings.isTooQuiet(setting)) {
             return Optional.empty();
         }
         // Only metadata and labels are masked.

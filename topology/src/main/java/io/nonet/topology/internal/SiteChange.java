@@ -41,7 +41,7 @@ final class SiteChange {
             how = isInBoth ? " has another value" : " is added";
         }
         return Optional.of(new Difference(
-                agent.agent(), key, value, LikeSummary.printable(key + how + " (" + setting.place() + ")"), true));
+                agent.agent(), key, value, MessageText.printable(key + how + " (" + setting.place() + ")"), true));
     }
 
     private static List<String> hosts(AgentSetting addresses) {

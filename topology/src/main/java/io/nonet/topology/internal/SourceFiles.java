@@ -51,11 +51,11 @@ public record SourceFiles(Map<String, String> texts, Set<String> used, Set<Strin
             return Optional.empty();
         }
         List<String> missing = next.unset.stream().sorted().toList();
-        return Optional.of(LikeSummary.printable(LikeSummary.some(changed)
+        return Optional.of(MessageText.printable(MessageText.some(changed)
                 + ", of whose change Nonet has read nothing into an agent's file"
                 + (missing.isEmpty()
                         ? ""
-                        : " (if that depends on " + LikeSummary.some(missing)
+                        : " (if that depends on " + MessageText.some(missing)
                                 + ", which no file sets, add --like-var NAME=VALUE)")));
     }
 

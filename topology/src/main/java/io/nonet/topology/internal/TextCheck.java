@@ -51,7 +51,7 @@ public final class TextCheck {
      */
     public record Refusal(Reason reason, String place, String key, String words) {
         public String text() {
-            return LikeSummary.printable((place.isEmpty() ? "" : place + ": ") + words);
+            return MessageText.printable((place.isEmpty() ? "" : place + ": ") + words);
         }
     }
 
@@ -75,7 +75,7 @@ public final class TextCheck {
         TextCheck check = new TextCheck(agent, program);
         like.profiles().stream()
                 .filter(profile -> profile.agent() == agent)
-                .forEach(profile -> check.check(profile, like.withheld().texts(profile)));
+                .forEach(profile -> check.check(profile, like.texts(profile)));
         return List.copyOf(check.found);
     }
 

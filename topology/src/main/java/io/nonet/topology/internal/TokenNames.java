@@ -2,9 +2,6 @@ package io.nonet.topology.internal;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The names of a cluster's ACL tokens, under which their secrets are kept. */
 public final class TokenNames {
@@ -35,19 +32,5 @@ public final class TokenNames {
     /** The description of a Consul token, and the name of its policy. */
     public static String inConsul(String name) {
         return "nonet-" + name;
-    }
-
-    /** All tokens of a cluster that have a secret; none without ACLs and Vault. */
-    public static List<String> all(Topology topology) {
-        List<String> names = new ArrayList<>();
-        if (topology.acl()) {
-            topology.agents().forEach(agent -> names.add(operator(agent)));
-        }
-        names.addAll(Components.consulTokens(topology).keySet());
-        names.remove(ANONYMOUS);
-        if (topology.vault()) {
-            names.addAll(List.of(VAULT_OPERATOR, NOMAD_IN_VAULT));
-        }
-        return List.copyOf(names);
     }
 }

@@ -98,18 +98,13 @@ final class UserBehaviour {
     /** Whether a setting of the user's does not reach a node, even if it is honoured. */
     static boolean staysAway(NodeFiles files, Agent agent, AgentSetting setting) {
         String version = files.topology.versions(files.node).of(agent);
-        return isTooQuiet(setting)
+        return HonouredSettings.isTooQuiet(setting)
                 || SettingTable.find(agent, setting)
                         .filter(row -> row.versions().contains(version)
                                 && row.isBlock() == (setting.form() == AgentSetting.Form.BLOCK))
                         .isEmpty()
                 || setting.key().matches("client\\.(servers|host_network\\..*)|.*\\.retry_join")
                 || (setting.isWithin("connect.enabled") && files.topology.connect());
-    }
-
-    /** Scenarios read from the logs who leads. */
-    static boolean isTooQuiet(AgentSetting setting) {
-        return setting.key().equals("log_level") && setting.text().matches("(?i)warn(ing)?|err(or)?|off");
     }
 
     private static boolean isNeededByPlugin(AgentSetting ours, AgentSettings own) {

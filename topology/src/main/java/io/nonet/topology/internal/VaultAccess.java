@@ -34,11 +34,6 @@ public final class VaultAccess implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return topology.vault() && node.runs(Agent.NOMAD);
     }

@@ -33,11 +33,6 @@ public final class VaultServer implements Component {
     }
 
     @Override
-    public boolean isChosenByName() {
-        return false;
-    }
-
-    @Override
     public boolean runsOn(Topology topology, NodeSpec node) {
         return topology.vaultNode().equals(Optional.of(node));
     }

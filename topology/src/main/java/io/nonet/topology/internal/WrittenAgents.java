@@ -101,17 +101,15 @@ final class WrittenAgents {
 
     private WrittenAgent of(List<Profile> kinds, boolean isNext, boolean callsOwnConsul) {
         List<Profile> own = isNext ? kinds.stream().map(counterpart).toList() : kinds;
-        Withheld withheld = (isNext ? to : from).like().orElseThrow().withheld();
+        AgentProfiles profiles = (isNext ? to : from).like().orElseThrow();
         Agent agent = kinds.get(0).agent();
         return new WrittenAgent(
                 agent,
-                own.stream().flatMap(kind -> withheld.texts(kind).stream()).toList(),
-                Merge.of(agent, own.stream().map(withheld::stated).toList()),
+                own.stream().flatMap(kind -> profiles.texts(kind).stream()).toList(),
+                Merge.of(agent, own.stream().map(profiles::stated).toList()),
                 Merge.of(
                         agent,
-                        kinds.stream()
-                                .map(from.like().orElseThrow().withheld()::stated)
-                                .toList()),
+                        kinds.stream().map(from.like().orElseThrow()::stated).toList()),
                 callsOwnConsul);
     }
 

@@ -2,8 +2,10 @@ package io.nonet.topology.internal;
 
 import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
+import io.nonet.topology.LinkTable;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
+import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
@@ -58,20 +60,34 @@ public final class WrittenFiles {
         return Optional.ofNullable(agents.get(Withheld.nameOf(agent, node)));
     }
 
-    /** All files of a node, by path. */
+    /** Returns all files of a node, by path. */
     public Map<String, NodeFiles.Text> render(NodeSpec node, Addresses addresses, NodeFiles.Secrets secrets) {
         NodeSpec own = topology.node(node.name());
-        return NodeFiles.render(topology, own, addresses, secrets, files -> {
-            for (Agent agent : Agent.values()) {
-                if (topology.like().isPresent() && own.runs(agent)) {
-                    UserBehaviour.apply(topology.like().get(), files, agent, areUsers(agent));
-                    of(agent, own).ifPresent(written -> new WrittenNode(this, written, files).write());
-                }
+        NodeFiles files =
+                new NodeFiles(topology, own, addresses, LinkTable.of(topology).at(own), secrets);
+        writeComponents(own, files);
+        for (Agent agent : Agent.values()) {
+            if (topology.like().isPresent() && own.runs(agent)) {
+                UserBehaviour.apply(topology.like().get(), files, agent, areUsers(agent));
+                of(agent, own).ifPresent(written -> new WrittenNode(this, written, files).write());
             }
-            if (!agents.isEmpty()) {
-                ApiProxy.write(this, files);
-            }
-        });
+        }
+        if (!agents.isEmpty()) {
+            ApiProxy.write(this, files);
+        }
+        return files.finish();
+    }
+
+    private void writeComponents(NodeSpec node, NodeFiles files) {
+        files.variable("NODE", node.name());
+        files.variable("CLUSTER", topology.name());
+        Components.of(topology, node).forEach(component -> component.write(files));
+        if (node.is(Role.NOMAD_CLIENT)) {
+            files.variable("BEFORE_NOMAD", files.beforeNomad);
+            files.configuration(NodeFiles.NOMAD)
+                    .withObject("/client/reserved")
+                    .put("reserved_ports", String.join(",", files.reservedPorts));
+        }
     }
 
     /** The texts that an agent reads, by their names, with placeholders for addresses and secrets. */

@@ -6,7 +6,7 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.TokenNames;
+import io.nonet.topology.internal.Components;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class SecretsIssuer {
             byNode.put(node.name(), authority.issue(topology, node, addresses.of(node), now, lifetime));
         }
         Map<String, String> tokens = new LinkedHashMap<>();
-        TokenNames.all(topology)
+        Components.tokenNames(topology)
                 .forEach(name -> tokens.put(name, UUID.randomUUID().toString()));
         return new ClusterSecrets(
                 authority.certificatePem(), byNode, operator, consulGossipKey, nomadGossipKey, tokens);

@@ -60,7 +60,7 @@ class LayoutConfigTest {
         assertThat(files(alone, "nomad-client-0").all("")).doesNotContainKey(NodeFiles.CONSUL);
         assertThat(LinkTable.of(alone).all())
                 .noneMatch(listened -> listened.link().port().name().startsWith("CONSUL"));
-        assertThat(TokenNames.all(alone)).containsExactly(TokenNames.operator(Agent.NOMAD));
+        assertThat(Components.tokenNames(alone)).containsExactly(TokenNames.operator(Agent.NOMAD));
         assertThat(alone.versionsByAgent()).containsOnlyKeys("nomad");
     }
 

@@ -80,7 +80,9 @@ class VaultAndConnectTest {
                 .isEqualTo(hasNone);
         assertThat(Components.consulTokens(topology.toBuilder().connect(false).build()))
                 .doesNotContainKey(TokenNames.ANONYMOUS);
-        assertThat(TokenNames.all(topology)).as("those with a stored secret").doesNotContain(TokenNames.ANONYMOUS);
+        assertThat(Components.tokenNames(topology))
+                .as("those with a stored secret")
+                .doesNotContain(TokenNames.ANONYMOUS);
     }
 
     private static Map<String, String> files(Topology topology, String node) {

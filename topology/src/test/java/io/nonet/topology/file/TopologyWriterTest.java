@@ -11,7 +11,7 @@ import io.nonet.topology.Layout;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -90,7 +90,7 @@ class TopologyWriterTest {
     private static List<String> allSettings(Topology topology) {
         return topology.agents().stream()
                 .flatMap(agent -> topology.nodes(agent).stream()
-                        .flatMap(node -> AgentSettings.of(topology, node, agent).all().stream()))
+                        .flatMap(node -> EffectiveSettings.of(topology, node, agent).all().stream()))
                 .map(setting -> setting.key() + setting.values())
                 .toList();
     }

@@ -74,9 +74,9 @@ class DerivedClusterTest {
         assertThat(topology.nomadClients(Driver.RAW_EXEC)).isEqualTo(topology.nodesIn("East_1"));
         assertThat(db.client().pool()).contains("db");
         assertThat(db.client().hostVolumes()).containsExactly(new HostVolume("Data", "/srv/volumes/Data", true));
-        assertThat(AgentSettings.of(topology, edge, Agent.CONSUL).text("log_level"))
+        assertThat(EffectiveSettings.of(topology, edge, Agent.CONSUL).text("log_level"))
                 .contains("DEBUG");
-        assertThat(AgentSettings.of(topology, db, Agent.CONSUL).text("log_level"))
+        assertThat(EffectiveSettings.of(topology, db, Agent.CONSUL).text("log_level"))
                 .isEmpty();
     }
 
@@ -160,11 +160,11 @@ class DerivedClusterTest {
                     like -> like.map(folder -> derived));
 
             assertThat(topology.nomadClients()).singleElement().satisfies(node -> {
-                AgentSettings nomad = AgentSettings.of(topology, node, Agent.NOMAD);
+                AgentSettings nomad = EffectiveSettings.of(topology, node, Agent.NOMAD);
                 assertThat(nomad.text("client.node_class")).contains("big");
                 assertThat(nomad.text("client.max_kill_timeout")).contains("9s");
                 assertThat(nomad.isOn("plugin.raw_exec.config.enabled", false)).isTrue();
-                assertThat(AgentSettings.of(topology, node, Agent.CONSUL).text("performance.raft_multiplier"))
+                assertThat(EffectiveSettings.of(topology, node, Agent.CONSUL).text("performance.raft_multiplier"))
                         .contains("2");
             });
         }

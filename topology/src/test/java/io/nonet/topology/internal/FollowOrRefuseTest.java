@@ -55,7 +55,7 @@ class FollowOrRefuseTest {
 
     private static Optional<String> grace(Map<String, String> files, String... values) {
         Topology topology = like(files, values);
-        return AgentSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
+        return EffectiveSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
                 .text("server.heartbeat_grace");
     }
 

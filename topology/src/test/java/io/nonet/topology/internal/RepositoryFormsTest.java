@@ -54,12 +54,12 @@ class RepositoryFormsTest {
     }
 
     private static Optional<String> ofServer(Topology topology, String key) {
-        return AgentSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
+        return EffectiveSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
                 .text(key);
     }
 
     private static Optional<String> ofClient(Topology topology, String key) {
-        return AgentSettings.of(topology, topology.nomadClients().get(0), Agent.NOMAD)
+        return EffectiveSettings.of(topology, topology.nomadClients().get(0), Agent.NOMAD)
                 .text(key);
     }
 
@@ -200,7 +200,7 @@ class RepositoryFormsTest {
                 "roles/consul/templates/consul.hcl", "data_dir = \"/d\"\nperformance { raft_multiplier = 2 }");
 
         assertThat(topology.nodes()).allSatisfy(node -> assertThat(
-                        AgentSettings.of(topology, node, Agent.CONSUL).text("performance.raft_multiplier"))
+                        EffectiveSettings.of(topology, node, Agent.CONSUL).text("performance.raft_multiplier"))
                 .contains("2"));
     }
 
@@ -245,7 +245,7 @@ class RepositoryFormsTest {
                 "nomad.d/10.hcl",
                 SERVER + CLIENT + "leave_on_interrupt = true\nacl { enabled = true }");
 
-        assertThat(AgentSettings.files(topology, topology.nodes().get(0), Agent.NOMAD)
+        assertThat(EffectiveSettings.files(topology, topology.nodes().get(0), Agent.NOMAD)
                         .values())
                 .filteredOn(text -> text.contains("leave_on_interrupt"))
                 .satisfiesExactly(first -> assertThat(first).contains("= true"), second -> assertThat(second)

@@ -31,7 +31,7 @@ class UserBehaviourTest {
     }
 
     private static AgentSettings settings(Topology topology, Agent agent) {
-        return AgentSettings.of(topology, topology.nomadClients().get(0), agent);
+        return EffectiveSettings.of(topology, topology.nomadClients().get(0), agent);
     }
 
     @ParameterizedTest

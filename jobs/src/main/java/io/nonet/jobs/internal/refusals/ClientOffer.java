@@ -14,6 +14,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.Withheld;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class ClientOffer {
     ClientOffer(Topology topology, NodeSpec client) {
         this.topology = topology;
         this.client = client;
-        this.settings = AgentSettings.of(topology, client, Agent.NOMAD);
+        this.settings = EffectiveSettings.of(topology, client, Agent.NOMAD);
     }
 
     /** Whether agents' files decide a property. Others, such as the host's name, belong to the machine. */
@@ -52,7 +53,7 @@ public final class ClientOffer {
 
     /** Whether all clients let containers mount what is outside of their allocation. */
     public static boolean allowVolumes(Topology topology) {
-        return topology.nomadClients().stream().allMatch(client -> AgentSettings.of(topology, client, Agent.NOMAD)
+        return topology.nomadClients().stream().allMatch(client -> EffectiveSettings.of(topology, client, Agent.NOMAD)
                 .isOn(TaskRules.VOLUMES, false));
     }
 
@@ -175,7 +176,7 @@ public final class ClientOffer {
                     + ", and they have no " + network);
         }
         // Without the ports that Nonet reserves for itself.
-        AgentSettings own = topology.like().orElseThrow().settings(topology, Agent.NOMAD, client);
+        AgentSettings own = EffectiveSettings.fromUser(topology, client, Agent.NOMAD);
         return Stream.of("client.reserved.reserved_ports", network + ".reserved_ports")
                 .filter(key ->
                         port.isStatic() && isAmong(port.number(), own.text(key).orElse("")))

@@ -12,8 +12,8 @@ import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.AgentSettings;
 import io.nonet.topology.internal.DerivedCluster;
+import io.nonet.topology.internal.EffectiveSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -79,7 +79,7 @@ public final class Refusals {
                     job.origin(),
                     "the job is for the region " + job.region() + ", and their region is " + topology.region()));
         }
-        String highest = AgentSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
+        String highest = EffectiveSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
                 .text("server.job_max_priority")
                 .orElse(HIGHEST_PRIORITY);
         int priority = json.path("Priority").asInt();
@@ -129,7 +129,8 @@ public final class Refusals {
     private boolean hasMeshFor(ServiceBlock service) {
         return topology.connect()
                 || (service.proxy().isEmpty()
-                        && AgentSettings.of(topology, topology.consulServers().get(0), Agent.CONSUL)
+                        && EffectiveSettings.of(
+                                        topology, topology.consulServers().get(0), Agent.CONSUL)
                                 .isOn("connect.enabled", true));
     }
 

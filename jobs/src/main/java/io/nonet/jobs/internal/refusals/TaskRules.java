@@ -13,6 +13,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.LinuxCapabilities;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ final class TaskRules {
     private TaskRules(Topology topology, NodeSpec client, TaskBlock task, JsonNode job) {
         this.topology = topology;
         this.client = client;
-        this.settings = AgentSettings.of(topology, client, Agent.NOMAD);
+        this.settings = EffectiveSettings.of(topology, client, Agent.NOMAD);
         this.task = task;
         this.driver = task.settings().get();
         this.job = job;

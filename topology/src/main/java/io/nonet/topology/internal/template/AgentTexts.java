@@ -258,6 +258,6 @@ public final class AgentTexts {
         ofGroups.forEach((name, values) -> layers.add(
                 Values.map().set(name, values.size() == 1 ? values.iterator().next() : Values.unknown())));
         layers.addAll(HostVariables.read(folder, role + "vars/", "main"));
-        return HostVariables.merged(layers);
+        return Values.merged(layers);
     }
 }

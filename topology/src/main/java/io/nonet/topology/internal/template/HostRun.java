@@ -79,7 +79,7 @@ final class HostRun {
     private void plays(TaskPlace outer) {
         for (JsonNode entry : folder.yaml(outer.file())) {
             play = new Play(outer.file());
-            Optional<String> imported = Playbooks.imported(entry);
+            Optional<String> imported = Task.importedPlaybook(entry);
             if (Task.isNever(entry) || isTooMuch(entry, outer)) {
                 continue;
             }
@@ -438,8 +438,7 @@ final class HostRun {
         if (task.arguments().properties().stream().anyMatch(key -> !key.getKey().matches("file|free_form|dir|name"))) {
             unsure.add("");
         }
-        JsonNode values =
-                HostVariables.merged(found.stream().map(folder::variables).toList());
+        JsonNode values = Values.merged(found.stream().map(folder::variables).toList());
         (task.arguments().has("name") ? Values.map().<JsonNode>set(text(task.argument("name"), place), values) : values)
                 .properties()
                 .forEach(entry -> set(included, entry.getKey(), entry.getValue(), unsure, place));

@@ -70,12 +70,6 @@ final class HostVariables {
         return (isFile ? file.stream() : within.stream()).map(folder::variables).toList();
     }
 
-    static ObjectNode merged(List<JsonNode> layers) {
-        ObjectNode all = Values.map();
-        layers.forEach(layer -> layer.properties().forEach(entry -> all.set(entry.getKey(), entry.getValue())));
-        return all;
-    }
-
     /** The value in the last layer that has it, or else one that Ansible sets itself. */
     Optional<JsonNode> find(String name, List<JsonNode> layers, String host, String playbook, Scope scope) {
         for (int i = layers.size() - 1; i >= 0; i--) {

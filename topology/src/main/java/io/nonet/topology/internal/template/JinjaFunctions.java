@@ -231,7 +231,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                         .map(entry ->
                                 Values.map().put("key", entry.getKey()).<ObjectNode>set("value", entry.getValue()))
                         .toList());
-            case "combine/1" -> argument(0).isObject() ? HostVariables.merged(List.of(value, argument(0))) : null;
+            case "combine/1" -> argument(0).isObject() ? Values.merged(List.of(value, argument(0))) : null;
             default -> null;
         };
     }

@@ -52,17 +52,9 @@ final class Playbooks {
                         || folder.text(path).contains("import_playbook:"))
                 .filter(path -> folder.yaml(path).isArray()
                         && Values.items(folder.yaml(path)).stream()
-                                .anyMatch(play ->
-                                        play.has("hosts") || imported(play).isPresent()))
+                                .anyMatch(play -> play.has("hosts")
+                                        || Task.importedPlaybook(play).isPresent()))
                 .toList();
-    }
-
-    /** The playbook that an entry of another one imports. */
-    static Optional<String> imported(JsonNode entry) {
-        return entry.properties().stream()
-                .filter(key -> Task.shortName(key.getKey()).matches("import_playbook|include"))
-                .map(key -> key.getValue().asText())
-                .findFirst();
     }
 
     /** What the playbooks do with one inventory, and what there is to say if that is the user's. */
@@ -188,7 +180,7 @@ final class Playbooks {
         }
         Set<String> imports = playbooks.stream()
                 .flatMap(file -> Values.items(folder.yaml(file)).stream()
-                        .flatMap(entry -> imported(entry).stream())
+                        .flatMap(entry -> Task.importedPlaybook(entry).stream())
                         .map(name -> Folder.resolve(Folder.of(file), name)))
                 .collect(Collectors.toSet());
         return playbooks.stream()

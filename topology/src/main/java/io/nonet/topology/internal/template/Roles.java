@@ -42,7 +42,7 @@ final class Roles {
     }
 
     static JsonNode parametersIn(JsonNode call) {
-        ObjectNode parameters = HostVariables.merged(List.of(call));
+        ObjectNode parameters = Values.merged(List.of(call));
         return parameters.remove(KEYWORDS);
     }
 
@@ -89,7 +89,7 @@ final class Roles {
     }
 
     private JsonNode own(String role, String part, String name) {
-        return HostVariables.merged(HostVariables.read(folder, role + part + "/", name.replaceFirst("\\.ya?ml$", "")));
+        return Values.merged(HostVariables.read(folder, role + part + "/", name.replaceFirst("\\.ya?ml$", "")));
     }
 
     /** The variables of the roles that one depends on. Of equal calls, the last one counts for defaults, and the first for the others. */
@@ -101,7 +101,7 @@ final class Roles {
                 find(nameIn(call).asText())
                         .ifPresent(other -> layers.addAll(List.of(needed(other, part), own(other, part, "main"))));
             }
-            needed.put(role + part, HostVariables.merged(layers));
+            needed.put(role + part, Values.merged(layers));
         }
         return needed.getOrDefault(role + part, Values.map());
     }

@@ -41,7 +41,7 @@ record Task(JsonNode entry, String module, JsonNode arguments) {
             written = written.isObject() ? written : Values.text(words[1]);
         }
         module = shortName(module);
-        ObjectNode arguments = HostVariables.merged(List.of(entry.path("args"), written));
+        ObjectNode arguments = Values.merged(List.of(entry.path("args"), written));
         if (written.isTextual()) {
             String text = written.asText();
             boolean hasPairs = !module.matches(COMMANDS) && text.length() <= LONGEST_SHORT_FORM;
@@ -78,5 +78,13 @@ record Task(JsonNode entry, String module, JsonNode arguments) {
     static boolean isNever(JsonNode entry) {
         return Values.oneOrMany(entry.path("tags")).stream()
                 .anyMatch(tag -> tag.asText().matches("(.*,\\s*)?never(\\s*,.*)?"));
+    }
+
+    /** The playbook that an entry of another one imports. */
+    static Optional<String> importedPlaybook(JsonNode entry) {
+        return entry.properties().stream()
+                .filter(key -> shortName(key.getKey()).matches("import_playbook|include"))
+                .map(key -> key.getValue().asText())
+                .findFirst();
     }
 }

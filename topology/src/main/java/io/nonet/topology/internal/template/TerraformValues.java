@@ -198,7 +198,7 @@ final class TerraformValues {
                     : text(Values.escaped(json(first), OF_HTML));
         }
         if (name.equals("merge") && arguments.stream().allMatch(JsonNode::isObject)) {
-            return HostVariables.merged(arguments);
+            return Values.merged(arguments);
         }
         if (name.equals("concat") && arguments.stream().allMatch(one -> one.isArray() && hasOnlyTexts(one))) {
             return list(arguments.stream().flatMap(one -> items(one).stream()).toList());

@@ -149,4 +149,11 @@ final class Values {
             super(text);
         }
     }
+
+    /** Merges maps. Of two entries with one key, the later one wins. */
+    static ObjectNode merged(List<JsonNode> layers) {
+        ObjectNode all = map();
+        layers.forEach(layer -> layer.properties().forEach(entry -> all.set(entry.getKey(), entry.getValue())));
+        return all;
+    }
 }

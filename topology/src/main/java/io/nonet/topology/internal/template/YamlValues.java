@@ -90,7 +90,7 @@ final class YamlValues {
             }
         }
         layers.add(own);
-        return HostVariables.merged(layers);
+        return Values.merged(layers);
     }
 
     private static JsonNode scalar(ScalarEvent scalar) {

@@ -6,7 +6,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -38,7 +38,7 @@ public record Lookups(Cluster cluster, String service) {
 
     private Optional<String> failureAt(NodeSpec client) {
         String name = service + ".service."
-                + AgentSettings.of(cluster.topology(), client, Agent.CONSUL)
+                + EffectiveSettings.of(cluster.topology(), client, Agent.CONSUL)
                         .text("domain")
                         .orElse("consul");
         List<String> answers = List.of(

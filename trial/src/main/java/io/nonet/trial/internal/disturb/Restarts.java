@@ -6,7 +6,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.EffectiveSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +119,7 @@ record Restarts(RoundContext context, ChangeSteps steps, Rehearsal rehearsal, bo
     }
 
     private static boolean drains(Topology topology, String client) {
-        return AgentSettings.of(topology, topology.node(client), Agent.NOMAD).has("client.drain_on_shutdown");
+        return EffectiveSettings.of(topology, topology.node(client), Agent.NOMAD)
+                .has("client.drain_on_shutdown");
     }
 }

@@ -14,6 +14,7 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import java.time.Duration;
@@ -122,9 +123,10 @@ public final class ShortTimers implements AutoCloseable {
         // A later block template replaces an earlier one as a whole.
         return new MachineFile(
                 SETTINGS,
-                topology.like()
-                        .map(own -> own.settings(topology, Agent.NOMAD, client).blockWith("client.template", settings))
-                        .orElse(settings),
+                topology.like().isPresent()
+                        ? EffectiveSettings.fromUser(topology, client, Agent.NOMAD)
+                                .blockWith("client.template", settings)
+                        : settings,
                 0600);
     }
 
