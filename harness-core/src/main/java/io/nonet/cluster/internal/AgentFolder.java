@@ -67,14 +67,17 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
+        if (path.equals(folder)) {
+            return FileVisitResult.CONTINUE;
+        }
+        countEntry();
         boolean isGenerated = path.endsWith("runs") || path.endsWith("node_modules") || path.endsWith("site-packages");
-        return path.equals(folder) || (isVisible(path) && !isGenerated)
-                ? FileVisitResult.CONTINUE
-                : FileVisitResult.SKIP_SUBTREE;
+        return isVisible(path) && !isGenerated ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
     }
 
     @Override
     public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
+        countEntry();
         String relative = folder.relativize(path).toString();
         if (!isVisible(path)
                 || attributes.isOther()
@@ -133,6 +136,7 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult visitFileFailed(Path path, IOException e) {
+        countEntry();
         if (e instanceof FileSystemLoopException
                 || !isVisible(path)
                 || !(path.equals(folder) || isNamedAfterAnAgent(path))) {
@@ -141,8 +145,8 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
         throw unreadable(path, e);
     }
 
-    /** Also counts the entry. */
-    private boolean isVisible(Path path) {
+    /** Counts one more file or folder, and refuses a folder that has grown too large to read. */
+    private void countEntry() {
         if (++entries > MOST_ENTRIES || bytes > MOST_BYTES) {
             throw new TopologyException(
                     name,
@@ -150,6 +154,9 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
                             .formatted(MOST_ENTRIES, MOST_BYTES >> 20),
                     "more");
         }
+    }
+
+    private static boolean isVisible(Path path) {
         return !String.valueOf(path.getFileName()).startsWith(".")
                 || (path.endsWith(".env") && Files.isRegularFile(path));
     }

@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeGroup;
@@ -32,8 +34,8 @@ public final class Shapes {
         List<DisturbanceAction> actions =
                 disturbances.stream().map(DisturbanceAction::of).toList();
         Set<Driver> drivers = EnumSet.copyOf(full.drivers());
-        // A task of another driver may call it, too. Envoy runs in it.
-        if (!text.contains("docker") && !full.connect()) {
+        // Connect's Envoy proxies run in Docker.
+        if (jobs.stream().noneMatch(Shapes::needsDocker) && !full.connect()) {
             drivers.remove(Driver.DOCKER);
         }
         Topology lean = full.toBuilder().drivers(drivers).build();
@@ -50,6 +52,20 @@ public final class Shapes {
                                 .allMatch(one -> one.lackIn(small).equals(one.lackIn(full))))
                         .findFirst()
                         .orElse(lean);
+    }
+
+    /** Whether a task has the Docker driver or may run the {@code docker} command, or a constraint asks for that driver. */
+    private static boolean needsDocker(JobSpec job) {
+        for (TaskBlock task : JobModel.of(job).tasks()) {
+            if (task.driver().equals("docker") || task.texts().get().stream().anyMatch(Shapes::namesDocker)) {
+                return true;
+            }
+        }
+        return job.json().findValuesAsText("LTarget").stream().anyMatch(Shapes::namesDocker);
+    }
+
+    private static boolean namesDocker(String text) {
+        return text.toLowerCase(Locale.ROOT).contains("docker");
     }
 
     private static Topology withServers(Topology topology, int count) {

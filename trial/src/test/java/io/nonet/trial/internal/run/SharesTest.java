@@ -85,6 +85,22 @@ class SharesTest {
         assertThat(small.nomadClients(Driver.DOCKER)).hasSize(engines);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'Meta':{'origin':'docker-compose'}|0",
+                "'Config':{'command':'/usr/bin/docker'}|3",
+                "'Constraints':[{'LTarget':'${attr.driver.docker}','Operand':'=','RTarget':'1'}]|3"
+            })
+    void aTaskOfAnotherDriverKeepsDockerOnlyIfItUsesIt(String setting, int engines) {
+        JobSpec job = TestingJob.job("{'Name':'g','Tasks':[{'Name':'a','Driver':'raw_exec'," + setting + "}]}");
+
+        assertThat(Shapes.smallest(NINE, List.of(job), LEADERS).nomadClients(Driver.DOCKER))
+                .hasSize(engines);
+    }
+
     @Test
     void aJobThatNamesAServerKeepsIt() {
         JobSpec job = TestingJob.job("{'Name':'g','Tasks':[{'Name':'a','Env':{'A':'consul-2.node.consul'}}]}");
