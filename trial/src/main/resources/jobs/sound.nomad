@@ -1,4 +1,4 @@
-# A web service that is made to survive disturbances. SoundJob replaces the words that begin with an at sign.
+# A web service that is made to survive disturbances. KnownGoodJob replaces the words that begin with an at sign.
 job "@name" {
   datacenters = ["@datacenter"]
   type        = "@type"

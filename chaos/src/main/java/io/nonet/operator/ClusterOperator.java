@@ -187,22 +187,22 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public List<String> configure(Path file, String... nodes) {
-        return new Configuring(session, file).apply(Optional.empty(), List.of(nodes), false);
+        return new ConfigurationRollout(session, file).apply(Optional.empty(), List.of(nodes), false);
     }
 
     @Override
     public List<String> configure(Agent agent, Path file, String... nodes) {
-        return new Configuring(session, file).apply(Optional.of(agent), List.of(nodes), false);
+        return new ConfigurationRollout(session, file).apply(Optional.of(agent), List.of(nodes), false);
     }
 
     @Override
     public void configureAndRestart(Path file, String... nodes) {
-        new Configuring(session, file).apply(Optional.empty(), List.of(nodes), true);
+        new ConfigurationRollout(session, file).apply(Optional.empty(), List.of(nodes), true);
     }
 
     @Override
     public void configureAndRestart(Agent agent, Path file, String... nodes) {
-        new Configuring(session, file).apply(Optional.of(agent), List.of(nodes), true);
+        new ConfigurationRollout(session, file).apply(Optional.of(agent), List.of(nodes), true);
     }
 
     @Override
@@ -302,22 +302,22 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public String awaitLeader(Agent agent) {
-        return new States(session.cluster()).awaitLeader(agent);
+        return new ClusterWaits(session.cluster()).awaitLeader(agent);
     }
 
     @Override
     public void awaitNoLeader(Agent agent) {
-        new States(session.cluster()).awaitNoLeader(agent);
+        new ClusterWaits(session.cluster()).awaitNoLeader(agent);
     }
 
     @Override
     public void awaitDown(Agent agent, String node) {
-        new States(session.cluster()).awaitDown(agent, node);
+        new ClusterWaits(session.cluster()).awaitDown(agent, node);
     }
 
     @Override
     public List<Allocation> awaitAllocations(String job, String status, int count) {
-        return new States(session.cluster()).awaitAllocations(job, status, count);
+        return new ClusterWaits(session.cluster()).awaitAllocations(job, status, count);
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class DropletPlace implements ClusterPlace {
     @Override
     public void catchUp(Path workingDirectory, Map<String, String> environment, Clock clock, Consumer<String> say) {
         Supplier<DigitalOcean> account = () -> account(workingDirectory, environment, clock, CATCH_UP_LIMIT);
-        new CatchUp(
+        new OverdueRunRemoval(
                         new Reapers(environment, clock),
                         workingDirectory.toAbsolutePath().normalize(),
                         account,

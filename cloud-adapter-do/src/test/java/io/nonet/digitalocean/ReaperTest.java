@@ -323,7 +323,7 @@ class ReaperTest {
     }
 
     private void catchUp(Path from, DigitalOcean ocean) {
-        new CatchUp(reapers, from, () -> ocean, account.time, said::add).run();
+        new OverdueRunRemoval(reapers, from, () -> ocean, account.time, said::add).run();
     }
 
     private Exchange unreachableUntil(Instant back) {

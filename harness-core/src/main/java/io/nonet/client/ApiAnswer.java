@@ -22,7 +22,7 @@ public final class ApiAnswer {
     private final int status;
     private final Headers headers;
     private final byte[] body;
-    private final Respondent respondent;
+    private final AnsweringAgent respondent;
     private final RequiredFields requiredFields;
     private final List<String> requiredHeaders;
 
@@ -31,7 +31,7 @@ public final class ApiAnswer {
             int status,
             Headers headers,
             byte[] body,
-            Respondent respondent,
+            AnsweringAgent respondent,
             RequiredFields requiredFields,
             List<String> requiredHeaders) {
         this.call = call;

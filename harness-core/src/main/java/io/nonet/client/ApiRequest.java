@@ -33,7 +33,7 @@ public final class ApiRequest {
     private final List<URI> bases;
     private final String method;
     private final HttpUrl.Builder url;
-    private final Respondent respondent;
+    private final AnsweringAgent respondent;
     private final Headers headers;
     private RequiredFields requiredFields = RequiredFields.OF_RECORDS;
     private List<String> requiredHeaders = List.of();
@@ -48,7 +48,7 @@ public final class ApiRequest {
             Duration limit,
             String method,
             HttpUrl.Builder url,
-            Respondent respondent,
+            AnsweringAgent respondent,
             Headers headers) {
         this.headers = headers;
         this.http = http;

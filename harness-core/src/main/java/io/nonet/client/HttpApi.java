@@ -28,7 +28,7 @@ public final class HttpApi {
     private final Duration callTimeout;
     private final @Nullable String readFlag;
     private final Map<String, String> query;
-    private final Respondent respondent;
+    private final AnsweringAgent respondent;
     private final Headers headers;
 
     private HttpApi(
@@ -37,7 +37,7 @@ public final class HttpApi {
             Duration callTimeout,
             @Nullable String readFlag,
             Map<String, String> query,
-            Respondent respondent,
+            AnsweringAgent respondent,
             Headers headers) {
         this.bases = bases;
         this.http = http;
@@ -75,7 +75,7 @@ public final class HttpApi {
      */
     public static HttpApi atFirstOf(Supplier<List<URI>> bases, MutualTls tls) {
         return new HttpApi(
-                bases, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN, Headers.of());
+                bases, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), AnsweringAgent.UNKNOWN, Headers.of());
     }
 
     private static HttpUrl root(URI base) {
@@ -139,7 +139,7 @@ public final class HttpApi {
      * @param listener gets each such exception before it is thrown
      */
     public HttpApi reportingMissingFields(Supplier<String> agent, Consumer<UnexpectedAnswerException> listener) {
-        return new HttpApi(bases, http, callTimeout, readFlag, query, new Respondent(agent, listener), headers);
+        return new HttpApi(bases, http, callTimeout, readFlag, query, new AnsweringAgent(agent, listener), headers);
     }
 
     /** Scheme, host and port of the agent. */

@@ -19,9 +19,9 @@ public final class LineStream implements AutoCloseable {
     private final Call call;
     private final Response response;
     private final BufferedReader lines;
-    private final Respondent respondent;
+    private final AnsweringAgent respondent;
 
-    LineStream(ApiCallName name, Duration silence, Call call, Response response, Respondent respondent) {
+    LineStream(ApiCallName name, Duration silence, Call call, Response response, AnsweringAgent respondent) {
         this.name = name;
         this.silence = silence;
         this.call = call;

@@ -83,7 +83,7 @@ final class AgentReports {
         Parallel.forEach(questions, question -> {
             if (!hasFaults
                     || !(answers.containsKey(question)
-                            || Silence.isExplained(cluster, question.node(), system.service()))) {
+                            || KnownOutages.isExplained(cluster, question.node(), system.service()))) {
                 ask(system, question, questions);
             }
         });

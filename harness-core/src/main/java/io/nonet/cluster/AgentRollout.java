@@ -10,7 +10,7 @@ import io.nonet.topology.config.MachineFiles;
 import io.nonet.topology.internal.ApiProxy;
 import io.nonet.topology.internal.ClientDisk;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.internal.WrittenFiles;
+import io.nonet.topology.internal.RehearsalFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,9 +47,9 @@ public final class AgentRollout {
      *
      * @throws NotReadyException if the cluster does not work with these files
      */
-    public void begin(WrittenFiles today) {
+    public void begin(RehearsalFiles today) {
         Map<NodeSpec, Map<String, NodeFiles.Text>> launched = Parallel.byItem(
-                cluster.topology().nodes(), node -> render(WrittenFiles.asLaunched(cluster.topology()), node));
+                cluster.topology().nodes(), node -> render(RehearsalFiles.asLaunched(cluster.topology()), node));
         ClusterClients.of(cluster).follow(today);
         if (cluster.topology().agents().stream().noneMatch(today::areUsers)) {
             return;
@@ -76,7 +76,7 @@ public final class AgentRollout {
         });
     }
 
-    private void stopAndForget(Machine machine, WrittenFiles today) {
+    private void stopAndForget(Machine machine, RehearsalFiles today) {
         for (Agent agent : cluster.topology().agents()) {
             if (machine.node().runs(agent)) {
                 machine.services().killAndKeepDown(Service.of(agent));
@@ -123,7 +123,7 @@ public final class AgentRollout {
     }
 
     /** From now on the cluster should have the ACLs and tokens of these files. */
-    public void aimAt(WrittenFiles files) {
+    public void aimAt(RehearsalFiles files) {
         ClusterClients.of(cluster).follow(files);
     }
 
@@ -144,7 +144,7 @@ public final class AgentRollout {
      *
      * @param from the files that the agent has now
      */
-    public void prepare(NodeSpec node, Agent agent, WrittenFiles from, WrittenFiles to) {
+    public void prepare(NodeSpec node, Agent agent, RehearsalFiles from, RehearsalFiles to) {
         Machine machine = Machine.of(cluster, node);
         String version = to.topology().versions(to.topology().node(node.name())).of(agent);
         if (!version.equals(cluster.topology().versions(node).of(agent))) {
@@ -205,7 +205,7 @@ public final class AgentRollout {
         }
     }
 
-    private Map<String, NodeFiles.Text> render(WrittenFiles files, NodeSpec node) {
+    private Map<String, NodeFiles.Text> render(RehearsalFiles files, NodeSpec node) {
         return files.render(node, addresses, new NodeFiles.Secrets() {
             @Override
             public String gossipKey(Agent whose) {

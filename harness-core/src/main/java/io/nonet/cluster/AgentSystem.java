@@ -156,7 +156,7 @@ public class AgentSystem {
      * explains that; both are longer on a slow host.
      */
     public boolean answers(NodeSpec node) {
-        if (answers(node, () -> Silence.isExplained(cluster, node, service()))) {
+        if (answers(node, () -> KnownOutages.isExplained(cluster, node, service()))) {
             return true;
         }
         // If another process has restarted the machine, this finds its new ports for the next call.
@@ -368,10 +368,10 @@ public class AgentSystem {
 
     /** An agent in client mode passes the question on to any one server. */
     private boolean cannotNameTheLeader(NodeSpec node) {
-        return Silence.isExplained(cluster, node, service())
+        return KnownOutages.isExplained(cluster, node, service())
                 || (!node.is(agent.servers())
                         && servers().stream()
-                                .anyMatch(server -> Silence.isExplained(cluster, node.name(), server, service())));
+                                .anyMatch(server -> KnownOutages.isExplained(cluster, node.name(), server, service())));
     }
 
     /** @param words the leader's name according to a node; if there is none, the reason */

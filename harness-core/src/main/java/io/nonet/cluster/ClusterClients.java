@@ -6,7 +6,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.WrittenFiles;
+import io.nonet.topology.internal.RehearsalFiles;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +119,7 @@ public final class ClusterClients {
     }
 
     /** From now on the agents have the files of a rehearsal, or are getting them. */
-    void follow(WrittenFiles files) {
+    void follow(RehearsalFiles files) {
         credentials.follow(files);
         forgetClients();
     }

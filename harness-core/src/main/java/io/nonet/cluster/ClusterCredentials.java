@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.MutualTls;
 import io.nonet.topology.Agent;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.RehearsalFiles;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.topology.internal.WrittenFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class ClusterCredentials {
     private final Map<Agent, String> ownTokens = new ConcurrentHashMap<>();
     private @Nullable MutualTls tls;
     private @Nullable Map<String, String> tokens;
-    private volatile Optional<WrittenFiles> written = Optional.empty();
+    private volatile Optional<RehearsalFiles> written = Optional.empty();
 
     ClusterCredentials(Cluster cluster, ClusterDirectory directory) {
         this.cluster = cluster;
@@ -76,7 +76,7 @@ final class ClusterCredentials {
         tls().renew(access.operator(), access.caCertificatePem());
     }
 
-    void follow(WrittenFiles files) {
+    void follow(RehearsalFiles files) {
         written = Optional.of(files);
     }
 
@@ -96,6 +96,6 @@ final class ClusterCredentials {
 
     /** The rules of the tokens that its agents have, by their names. */
     Map<String, String> consulTokens() {
-        return written.map(WrittenFiles::consulTokens).orElseGet(() -> Components.consulTokens(cluster.topology()));
+        return written.map(RehearsalFiles::consulTokens).orElseGet(() -> Components.consulTokens(cluster.topology()));
     }
 }

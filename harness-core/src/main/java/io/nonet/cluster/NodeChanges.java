@@ -279,7 +279,7 @@ public final class NodeChanges {
         }
         procedure.repair(
                 "make the servers forget the old ids of " + names(nodes),
-                () -> nodes.forEach(node -> new Departure(cluster, node).forget(true)));
+                () -> nodes.forEach(node -> new NodeRemoval(cluster, node).forget(true)));
         Parallel.forEach(machines, machine -> agentsOf(machine.node())
                 .forEach(agent -> machine.services().start(Service.of(agent))));
         for (AgentSystem system : emptied) {
@@ -297,14 +297,14 @@ public final class NodeChanges {
                     .forEach(system::restartAsRepair);
         }
         awaitAgents(nodes);
-        nodes.forEach(node -> new Departure(cluster, node).rejoinNomad());
+        nodes.forEach(node -> new NodeRemoval(cluster, node).rejoinNomad());
         if (cluster.topology().vault() && nodes.containsAll(cluster.topology().nomadServers())) {
             cluster.vault().followNomad();
         }
     }
 
     private void depart(NodeSpec node, Address address, Data data) {
-        Departure departure = new Departure(cluster, node);
+        NodeRemoval departure = new NodeRemoval(cluster, node);
 
         ClusterClients.of(cluster).askServersOtherThan(node);
         if (data == Data.NONE) {
@@ -343,7 +343,7 @@ public final class NodeChanges {
                 .recordMachine(node, Optional.of(provisioner().create(topology, node, addresses.of(node), files))));
         record(node, Optional.empty(), Observation.State.STARTING);
         awaitAgents(List.of(node));
-        new Departure(cluster, node).rejoinNomad();
+        new NodeRemoval(cluster, node).rejoinNomad();
     }
 
     private void awaitAgents(List<NodeSpec> nodes) {

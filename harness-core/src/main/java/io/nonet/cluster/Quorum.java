@@ -104,7 +104,7 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
         // A server that restarts, or is only slow, comes back.
         List<NodeSpec> down = hit.stream()
                 .filter(server -> Machine.find(cluster, server)
-                        .map(machine -> Silence.isHalted(machine, system.service()))
+                        .map(machine -> KnownOutages.isHalted(machine, system.service()))
                         .orElse(true))
                 .toList();
         // The measurement knows which servers have lost their votes.

@@ -37,7 +37,7 @@ final class Reachability {
                     limit -> probe(machine, probes.keySet(), limit),
                     seen -> probes.entrySet().stream()
                             .anyMatch(probe -> seen.contains(probe.getKey() + " silent ")
-                                    && !Silence.isExplained(cluster, node.name(), probe.getValue(), service)));
+                                    && !KnownOutages.isExplained(cluster, node.name(), probe.getValue(), service)));
             probes.keySet().removeIf(probe -> answers.stream().noneMatch(answer -> printed.contains(probe + answer)));
             return List.copyOf(probes.values());
         } catch (MachineException e) {

@@ -226,7 +226,7 @@ public final class Readiness {
 
     /** The machines and services that stay off, down or frozen until somebody starts them, such as {@code consul-0/consul is down}. */
     public List<String> halted() {
-        return Parallel.map(Machine.all(cluster), machine -> Silence.halted(cluster, machine)).stream()
+        return Parallel.map(Machine.all(cluster), machine -> KnownOutages.halted(cluster, machine)).stream()
                 .flatMap(List::stream)
                 .toList();
     }

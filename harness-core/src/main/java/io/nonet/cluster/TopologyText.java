@@ -20,7 +20,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.AgentProfiles;
-import io.nonet.topology.internal.Allowed;
+import io.nonet.topology.internal.AllowList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,7 +155,7 @@ public final class TopologyText {
     /** Reads the topology of a running cluster; empty if the text is null or not in this format. */
     public static Optional<Topology> read(String cluster, @Nullable String text) {
         // Its tasks reach everything if it was launched before there was such a field.
-        return read(cluster, text, List.of(Allowed.ALL));
+        return read(cluster, text, List.of(AllowList.ALL));
     }
 
     /** @param unstated what it allows if the text does not say */

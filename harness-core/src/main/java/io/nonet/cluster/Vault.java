@@ -70,7 +70,7 @@ public final class Vault {
             return Optional.of(TimeoutRetry.call(
                     machine().hostSpeed().stretch(TO_ANSWER),
                     this::state,
-                    () -> Silence.isExplained(cluster, node, Service.VAULT)));
+                    () -> KnownOutages.isExplained(cluster, node, Service.VAULT)));
         } catch (ClientException | MachineException e) {
             return Optional.empty();
         }

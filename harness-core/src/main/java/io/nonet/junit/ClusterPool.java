@@ -412,7 +412,7 @@ final class ClusterPool implements AutoCloseable {
                 throw new StateNotRestoredException(
                         current, "has faults that an earlier test did not close: " + String.join(", ", faults));
             }
-            try (QuickVotes quick = new QuickVotes(cluster)) {
+            try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                 new ClusterReset(cluster).run(quick::begin);
             }
             return cluster;

@@ -17,7 +17,7 @@ import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.internal.AgentProfiles;
-import io.nonet.topology.internal.Allowed;
+import io.nonet.topology.internal.AllowList;
 import io.nonet.topology.internal.Utf8;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -228,7 +228,8 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         if (topology.offline() && !found.offline()) {
             differences.add("it is not offline");
         }
-        Allowed.lacking(topology.allow(), found.allow()).forEach(host -> differences.add("it does not allow " + host));
+        AllowList.lacking(topology.allow(), found.allow())
+                .forEach(host -> differences.add("it does not allow " + host));
         for (Agent agent : Agent.values()) {
             if (!acceptsVersions(agent, found)) {
                 compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));

@@ -4,7 +4,7 @@ import io.nonet.cluster.Cluster;
 
 /** A cluster that tests use one after the other. */
 abstract class ReusedCluster {
-    final Turns turns = new Turns();
+    final ClusterQueue turns = new ClusterQueue();
 
     /** Resets the cluster for a test. */
     abstract Cluster prepare(ClusterRequest request, TestRun run);

@@ -27,7 +27,7 @@ final class TestSession implements AutoCloseable {
     /** Of the test and its dynamic tests; empty for one of those that has passed. */
     private final List<Optional<TestFailure>> results = new CopyOnWriteArrayList<>();
     /** For the tests of a class, which take turns. */
-    private final Turns turns = new Turns();
+    private final ClusterQueue turns = new ClusterQueue();
 
     private volatile boolean hasStarted;
     private volatile Optional<LateChecks> lateChecks = Optional.empty();

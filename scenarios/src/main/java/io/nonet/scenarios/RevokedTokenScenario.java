@@ -26,7 +26,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -155,7 +155,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
 
     /** A job of two web servers, whose id is also the name of its service. */
     private JobSpec sound(String id) {
-        return SoundJob.of(Driver.RAW_EXEC).prepare(cluster).parse(cluster).with(job -> {
+        return KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster).parse(cluster).with(job -> {
             job.put("ID", id).put("Name", id);
             job.withObject("/TaskGroups/0/Services/0").put("Name", id);
         });

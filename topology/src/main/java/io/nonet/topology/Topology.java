@@ -3,7 +3,7 @@ package io.nonet.topology;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.internal.AgentProfiles;
-import io.nonet.topology.internal.Allowed;
+import io.nonet.topology.internal.AllowList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -97,7 +97,7 @@ public record Topology(
         configuration = List.copyOf(configuration);
         nodeVersions = List.copyOf(nodeVersions);
         requireExistingNodes(nodeVersions, nodes);
-        allow = Allowed.of(allow);
+        allow = AllowList.of(allow);
         allow = offline ? List.of() : allow;
         Versions.requireVersion("vault", vaultVersion);
         if (connect && nodes.stream().noneMatch(node -> node.runs(Agent.CONSUL))) {

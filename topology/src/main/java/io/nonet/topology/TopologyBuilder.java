@@ -3,10 +3,10 @@ package io.nonet.topology;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.internal.AgentProfiles;
-import io.nonet.topology.internal.Allowed;
+import io.nonet.topology.internal.AllowList;
 import io.nonet.topology.internal.ComponentNames;
 import io.nonet.topology.internal.DerivedCluster;
-import io.nonet.topology.internal.Remarks;
+import io.nonet.topology.internal.FolderMessages;
 import io.nonet.topology.internal.template.AgentTexts;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -117,7 +117,7 @@ public final class TopologyBuilder {
      * @param values each is {@code NAME=VALUE}, or {@code KIND:NAME=VALUE} for one kind of machine, such as {@code server:is_server=true}
      */
     public TopologyBuilder like(String folder, Map<String, String> texts, List<String> values) {
-        Remarks remarks = new Remarks();
+        FolderMessages remarks = new FolderMessages();
         DerivedCluster derived = DerivedCluster.of(folder, AgentTexts.in(texts, values, remarks), remarks);
         like = Optional.of(derived.profiles());
         raftMultiplier = derived.raftMultiplier();
@@ -224,7 +224,7 @@ public final class TopologyBuilder {
      * @throws TopologyException if one is none of these
      */
     public TopologyBuilder allow(String... hosts) {
-        allow.addAll(Allowed.of(List.of(hosts)));
+        allow.addAll(AllowList.of(List.of(hosts)));
         return this;
     }
 

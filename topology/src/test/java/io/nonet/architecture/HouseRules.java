@@ -105,7 +105,7 @@ public final class HouseRules {
             // The console of Gradle.
             "GradleInputs",
             // Temporary files.
-            "TemporaryFolder|ErrorReporter|UserCheck|OpenTestReport|ModuleExcerpt|SoundJob");
+            "TemporaryFolder|ErrorReporter|UserCheck|OpenTestReport|ModuleExcerpt|KnownGoodJob");
 
     @ArchTest
     public static final ArchRule noFileOfTheUserIsOverwritten = noClasses()

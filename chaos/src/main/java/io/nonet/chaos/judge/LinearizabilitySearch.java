@@ -3,7 +3,7 @@ package io.nonet.chaos.judge;
 import static java.util.Comparator.comparingLong;
 
 import io.nonet.chaos.history.Operation;
-import io.nonet.chaos.judge.Visited.Configuration;
+import io.nonet.chaos.judge.VisitedStates.Configuration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +42,7 @@ final class LinearizabilitySearch {
 
     private final Timeline timeline;
     private final Budget budget;
-    private final Visited visited;
+    private final VisitedStates visited;
     private final Deque<Choice> choices = new ArrayDeque<>();
     private long choiceBytes;
     /** The last event that the search has reached. */
@@ -51,7 +51,7 @@ final class LinearizabilitySearch {
     private LinearizabilitySearch(List<Step> steps, Budget budget) {
         this.timeline = new Timeline(steps);
         this.budget = budget;
-        this.visited = new Visited(timeline.slots(), timeline.kinds());
+        this.visited = new VisitedStates(timeline.slots(), timeline.kinds());
     }
 
     /**

@@ -23,7 +23,7 @@ import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionNumber;
 import io.nonet.topology.internal.VaultAccess;
 import io.nonet.trial.internal.observe.Task;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +43,12 @@ record JobChecks(Checks checks, Cluster cluster) {
     void start() {
         checks.attempt("job/file", this::parse);
         for (Driver driver : Driver.values()) {
-            checks.attempt("job/" + driver.label(), () -> answersAndLogs(start(SoundJob.of(driver))));
+            checks.attempt("job/" + driver.label(), () -> answersAndLogs(start(KnownGoodJob.of(driver))));
         }
-        checks.attempt("job/bridge", () -> answersAndLogs(start(new SoundJob(Driver.DOCKER, false, true, false))));
+        checks.attempt("job/bridge", () -> answersAndLogs(start(new KnownGoodJob(Driver.DOCKER, false, true, false))));
         checks.attempt("job/cni-versions", this::cniVersions);
         checks.attempt(
-                "answers/jobs", () -> AnswerChecks.ofJob(start(new SoundJob(Driver.RAW_EXEC, false, false, true))));
+                "answers/jobs", () -> AnswerChecks.ofJob(start(new KnownGoodJob(Driver.RAW_EXEC, false, false, true))));
     }
 
     /** Only for a cluster that has them, since both need a download. */
@@ -60,14 +60,14 @@ record JobChecks(Checks checks, Cluster cluster) {
                 if (!topology.vault()) {
                     throw new Checks.Ended(Result.Status.NOT_TRIED, "--vault tries workload identities");
                 }
-                start(new SoundJob(Driver.RAW_EXEC, false, false, false, true, false));
+                start(new KnownGoodJob(Driver.RAW_EXEC, false, false, false, true, false));
                 return "a template reads a secret, by "
                         + (usesIdentities ? "its workload identity" : "a token of Nomad's role");
             });
         }
         if (topology.connect()) {
             checks.attempt("job/connect", () -> {
-                Trial.of(new SoundJob(Driver.RAW_EXEC, false, true, false, false, true).prepare(cluster))
+                Trial.of(new KnownGoodJob(Driver.RAW_EXEC, false, true, false, false, true).prepare(cluster))
                         .against(List.of())
                         .withoutControl()
                         .run(cluster)
@@ -90,7 +90,7 @@ record JobChecks(Checks checks, Cluster cluster) {
         return "Nomad reads a job file with a variable";
     }
 
-    private RunningJob start(SoundJob sound) {
+    private RunningJob start(KnownGoodJob sound) {
         JobSpec spec = PlannedJob.plan(cluster, sound.prepare(cluster)).spec().withCount(1);
         RunningJob job = RunningJob.run(cluster, spec);
         Checks.await(
@@ -178,7 +178,7 @@ record JobChecks(Checks checks, Cluster cluster) {
     void disturb() {
         List<TrialResult> trials = new ArrayList<>();
         checks.attempt("try/sound-job", () -> {
-            TrialResult trial = Trial.of(SoundJob.of(Driver.RAW_EXEC).prepare(cluster))
+            TrialResult trial = Trial.of(KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster))
                     .against(DISTURBANCES)
                     .withoutControl()
                     .run(cluster);

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.health.ClientView;
-import io.nonet.jobs.internal.health.EarlyEnds;
+import io.nonet.jobs.internal.health.EarlyExitCheck;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.EventType;
@@ -125,7 +125,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         }
         Optional<String> unproven = uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
         if (unproven.isEmpty()) {
-            EarlyEnds.watch(
+            EarlyExitCheck.watch(
                     actual.cluster(),
                     version,
                     all.stream()

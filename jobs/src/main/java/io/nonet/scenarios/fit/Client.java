@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A Nomad client whose properties are chosen for the groups that it takes. An empty value is one that is not set. */
 final class Client {
-    final List<Demand> taken = new ArrayList<>();
+    final List<GroupRequirements> taken = new ArrayList<>();
 
     private final Map<String, List<Constraint>> constraints = new HashMap<>();
     private final Map<String, String> values = new TreeMap<>();
@@ -31,7 +31,7 @@ final class Client {
      *
      * @param all the clients so far
      */
-    boolean take(Demand demand, List<Client> all) {
+    boolean take(GroupRequirements demand, List<Client> all) {
         if (!meet(demand.constraints, demand, all)) {
             return false;
         }
@@ -47,7 +47,7 @@ final class Client {
     }
 
     /** Meets all of these constraints and the earlier ones, or changes nothing. */
-    private boolean meet(List<Constraint> more, Demand demand, List<Client> all) {
+    private boolean meet(List<Constraint> more, GroupRequirements demand, List<Client> all) {
         Map<String, List<Constraint>> joined = new HashMap<>();
         for (Constraint constraint : more) {
             List<Constraint> own = joined.computeIfAbsent(
@@ -69,7 +69,7 @@ final class Client {
         return true;
     }
 
-    private Optional<String> choose(String property, List<Constraint> own, Demand demand, List<Client> all) {
+    private Optional<String> choose(String property, List<Constraint> own, GroupRequirements demand, List<Client> all) {
         Predicate<String> holds = value ->
                 own.stream().allMatch(one -> one.holds(Optional.of(value).filter(any -> !value.isEmpty())));
         String present = values.get(property);

@@ -3,7 +3,7 @@ package io.nonet.scenarios.fit;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
-import io.nonet.jobs.internal.placement.VolumeHomes;
+import io.nonet.jobs.internal.placement.VolumePlacement;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.Link;
@@ -86,7 +86,7 @@ final class ClientNodes {
      * @throws TopologyException if Nomad would refuse a value that a job asks for
      */
     Topology topology(List<AdaptedJob> jobs) {
-        return withHomes(VolumeHomes.choose(
+        return withHomes(VolumePlacement.choose(
                 withHomes(Map.of()),
                 jobs.stream().map(AdaptedJob::model).toList(),
                 name -> jobs.stream()
@@ -119,7 +119,7 @@ final class ClientNodes {
                 .distinct()
                 .forEach(node::hostNetwork);
         Map<String, String> volumes = new TreeMap<>();
-        for (Demand demand : client.taken) {
+        for (GroupRequirements demand : client.taken) {
             demand.group
                     .hostVolumes()
                     .forEach(name -> volumes.put(
@@ -131,8 +131,8 @@ final class ClientNodes {
             }
         });
         volumes.forEach(node::hostVolume);
-        announced(client, Demand::megahertz).ifPresent(node::cpu);
-        announced(client, Demand::megabytes).ifPresent(node::memory);
+        announced(client, GroupRequirements::megahertz).ifPresent(node::cpu);
+        announced(client, GroupRequirements::megabytes).ifPresent(node::memory);
         if (allowsPrivileged) {
             List<Privileges> asked = client.taken.stream()
                     .flatMap(demand -> demand.group.tasks().stream())
@@ -171,7 +171,7 @@ final class ClientNodes {
     }
 
     /** Enough for all instances that it may get, and for as many canaries. */
-    static OptionalInt announced(Client client, ToLongFunction<Demand> resource) {
+    static OptionalInt announced(Client client, ToLongFunction<GroupRequirements> resource) {
         long needed = 2 * client.taken.stream().mapToLong(resource).sum();
         return needed <= SURELY_THERE ? OptionalInt.empty() : OptionalInt.of((int) Math.min(MOST_ANNOUNCED, needed));
     }

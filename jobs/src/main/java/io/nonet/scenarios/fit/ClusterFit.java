@@ -70,12 +70,12 @@ public final class ClusterFit {
         if (base.like().isPresent()) {
             return onOwnClients(jobs);
         }
-        List<Demand> demands = demands(jobs);
+        List<GroupRequirements> demands = demands(jobs);
         List<Obstacle> unmet = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
         List<Client> clients = new ArrayList<>(
                 Stream.generate(Client::new).limit(base.nomadClients().size()).toList());
-        for (Demand demand : demands) {
+        for (GroupRequirements demand : demands) {
             unmet.addAll(ofMachines(demand));
             demand.constraints.removeIf(one -> machines.decide(one.property().orElseThrow()));
             int least = demand.leastClientsAmong(demands);
@@ -106,7 +106,7 @@ public final class ClusterFit {
         }
         OwnClients clients = new OwnClients(stated);
         List<Obstacle> unmet = new ArrayList<>();
-        for (Demand demand : demands(jobs)) {
+        for (GroupRequirements demand : demands(jobs)) {
             unmet.addAll(ofMachines(demand));
             demand.constraints.removeIf(one -> machines.decide(one.property().orElseThrow()));
             int found = clients.place(demand);
@@ -152,7 +152,7 @@ public final class ClusterFit {
         }
         List<Obstacle> unmet = new ArrayList<>();
         boolean isKnown = base.configuration().stream().noneMatch(own -> own.agent() == Agent.NOMAD);
-        for (Demand demand : demands(jobs)) {
+        for (GroupRequirements demand : demands(jobs)) {
             unmet.addAll(ofMachines(demand));
             List<NodeSpec> allowed = ClientProperties.allowing(base, demand.group).stream()
                     .filter(client -> client.client().hostNetworks().containsAll(demand.hostNetworks()))
@@ -175,15 +175,15 @@ public final class ClusterFit {
     }
 
     /** System jobs come last, so that they are on the clients of the others, too. */
-    private List<Demand> demands(List<AdaptedJob> jobs) {
+    private List<GroupRequirements> demands(List<AdaptedJob> jobs) {
         return jobs.stream()
-                .flatMap(job -> job.model().groups().stream().map(group -> new Demand(job, group, machines)))
+                .flatMap(job -> job.model().groups().stream().map(group -> new GroupRequirements(job, group, machines)))
                 .filter(demand -> demand.count() > 0)
-                .sorted(Comparator.comparing(Demand::isEverywhere))
+                .sorted(Comparator.comparing(GroupRequirements::isEverywhere))
                 .toList();
     }
 
-    private List<Obstacle> ofMachines(Demand demand) {
+    private List<Obstacle> ofMachines(GroupRequirements demand) {
         return demand.constraints.stream()
                 .flatMap(one -> machines.whyNot(one).stream())
                 .map(reason -> Obstacle.of(demand + " " + reason))
@@ -191,7 +191,7 @@ public final class ClusterFit {
     }
 
     /** Returns how many clients have taken it: as many as it wants, if its constraints and the limit allow that. */
-    private int place(Demand demand, int wanted, List<Client> clients) {
+    private int place(GroupRequirements demand, int wanted, List<Client> clients) {
         int found = 0;
         for (Client client : clients) {
             found += client.take(demand, clients) ? 1 : 0;
@@ -208,7 +208,7 @@ public final class ClusterFit {
         return found;
     }
 
-    private Optional<String> whyTooFew(Demand demand, int found, int clients) {
+    private Optional<String> whyTooFew(GroupRequirements demand, int found, int clients) {
         if (found >= demand.leastClients()) {
             return Optional.empty();
         }
@@ -227,7 +227,7 @@ public final class ClusterFit {
                         .collect(Collectors.joining(", ")));
     }
 
-    private Optional<String> remark(Demand demand, int found, int least) {
+    private Optional<String> remark(GroupRequirements demand, int found, int least) {
         if (found == 1 && base.nomadClients().size() > 1 && !demand.isEverywhere()) {
             return Optional.of(demand + " is pinned to one host: while that is drained or lost, nothing replaces it");
         }

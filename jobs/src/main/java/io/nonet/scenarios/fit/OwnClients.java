@@ -30,7 +30,7 @@ final class OwnClients {
     }
 
     /** Returns how many clients can run a group. */
-    int place(Demand demand) {
+    int place(GroupRequirements demand) {
         demand.constraints.removeIf(one -> ClientOffer.isInFiles(one.property().orElseThrow()));
         demand.varied.keySet().removeIf(ClientOffer::isInFiles);
         AdaptedJob job = demand.job;
@@ -53,10 +53,12 @@ final class OwnClients {
         clients.forEach((node, client) -> {
             ClientSettings own = node.client();
             Map<String, String> meta = pretended(client);
-            OptionalInt cpu =
-                    own.cpu().isPresent() ? OptionalInt.empty() : ClientNodes.announced(client, Demand::megahertz);
-            OptionalInt memory =
-                    own.memory().isPresent() ? OptionalInt.empty() : ClientNodes.announced(client, Demand::megabytes);
+            OptionalInt cpu = own.cpu().isPresent()
+                    ? OptionalInt.empty()
+                    : ClientNodes.announced(client, GroupRequirements::megahertz);
+            OptionalInt memory = own.memory().isPresent()
+                    ? OptionalInt.empty()
+                    : ClientNodes.announced(client, GroupRequirements::megabytes);
             names.computeIfAbsent(
                             Differences.words(AgentProfiles.completed(ClientSettings.DEFAULT, meta, cpu, memory)),
                             any -> new ArrayList<>())

@@ -15,7 +15,7 @@ import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.jobs.internal.refusals.Refusals;
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.JobSecrets;
@@ -130,7 +130,7 @@ public record AdaptedJob(
                 }
                 if (!reading.isHcl1() && isInHcl1(hcl, error)) {
                     reading = reading.asHcl1();
-                    madeUp.add(MadeUp.HCL1);
+                    madeUp.add(PlaceholderTexts.HCL1);
                     continue;
                 }
                 List<String> more = VariablePlaceholders.unsetIn(error).stream()
@@ -140,7 +140,7 @@ public record AdaptedJob(
                 whole = VariablePlaceholders.fill(whole, more);
                 if (file.needs().standIns()) {
                     for (String path : JobFolder.missingIn(error)) {
-                        madeUp.add(MadeUp.file(path));
+                        madeUp.add(PlaceholderTexts.file(path));
                         notChecked.add(
                                 "the file " + path + ", which was made up. Without it Nomad cannot parse the job");
                         filled = withMadeUpFile(filled, path);
@@ -301,7 +301,7 @@ public record AdaptedJob(
                 new StandIns(spec, text -> !unset.isEmpty() && VariablePlaceholders.mayHaveMade(text, file.hcl()));
         AdaptedJob job = new AdaptedJob(file, standIns.spec, substitutes, List.of());
         List<String> madeUp =
-                new ArrayList<>(unset.stream().map(MadeUp::variable).toList());
+                new ArrayList<>(unset.stream().map(PlaceholderTexts::variable).toList());
         madeUp.addAll(missingData());
         madeUp.addAll(standIns.changes);
         TemplateData data = job.model.templateData();

@@ -8,8 +8,8 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
-import io.nonet.jobs.internal.health.Setback;
-import io.nonet.jobs.internal.health.Setback.Limit;
+import io.nonet.jobs.internal.health.StartBlocker;
+import io.nonet.jobs.internal.health.StartBlocker.Limit;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.observe.Timeline;
@@ -39,7 +39,7 @@ final class JobWait {
     private final StartWatch watch;
     private final Limit limitBy;
     /** When it first saw the setback that still lasts. */
-    private final Map<Setback, Long> since = new EnumMap<>(Setback.class);
+    private final Map<StartBlocker, Long> since = new EnumMap<>(StartBlocker.class);
 
     private final Set<String> warned = new HashSet<>();
     private Set<String> without = Set.of();
@@ -147,7 +147,7 @@ final class JobWait {
 
     private Optional<String> hopeless(JobState state) {
         if (state.version().isStopped()) {
-            return lasting(Optional.of(new Standstill(Setback.FINAL, "it was stopped")));
+            return lasting(Optional.of(new SchedulerStall(StartBlocker.FINAL, "it was stopped")));
         }
         if (endedBefore == null) {
             endedBefore = new HashSet<>();
@@ -168,44 +168,45 @@ final class JobWait {
         state.unplaced().stream().filter(warned::add).map(this::masked).forEach(warnings);
         return lasting(state.deployment()
                 .flatMap(JobWait::halt)
-                .or(() ->
-                        expectsFailure ? Optional.empty() : Standstill.of(state).or(() -> isolatedCopy(state))));
+                .or(() -> expectsFailure
+                        ? Optional.empty()
+                        : SchedulerStall.of(state).or(() -> isolatedCopy(state))));
     }
 
-    private Optional<Standstill> isolatedCopy(JobState state) {
+    private Optional<SchedulerStall> isolatedCopy(JobState state) {
         ClientView faults = ClientView.ofFaults(job.cluster(), state.version().model());
         return state.allocations().stream()
                 .filter(one ->
                         withChecks && one.clientStatus().matches("lost|unknown") && !without.contains(one.nodeName()))
                 .filter(faults::isIsolated)
-                .map(one -> new Standstill(
-                        Setback.ISOLATED_COPY,
+                .map(one -> new SchedulerStall(
+                        StartBlocker.ISOLATED_COPY,
                         one.nodeName() + " is cut off, and keeps its tasks; awaitHealthyWithout leaves it out"))
                 .findFirst();
     }
 
     /** Its reason, once it has lasted for long enough. */
-    private Optional<String> lasting(Optional<Standstill> found) {
+    private Optional<String> lasting(Optional<SchedulerStall> found) {
         Timeline timeline = job.cluster().timeline();
-        since.keySet().retainAll(found.map(Standstill::setback).stream().toList());
+        since.keySet().retainAll(found.map(SchedulerStall::setback).stream().toList());
         return found.filter(one -> one.setback()
                         .endsWait(
                                 timeline.since(since.computeIfAbsent(one.setback(), any -> timeline.nanos())), limitBy))
-                .map(Standstill::reason);
+                .map(SchedulerStall::reason);
     }
 
-    private static Optional<Standstill> halt(Deployment deployment) {
+    private static Optional<SchedulerStall> halt(Deployment deployment) {
         // After a rollback, the next look has the restored version.
         if (deployment.status().equals("failed") && !JobVersion.rollsBack(deployment)) {
-            return Optional.of(new Standstill(Setback.FINAL, "its deployment has failed"));
+            return Optional.of(new SchedulerStall(StartBlocker.FINAL, "its deployment has failed"));
         }
         if (deployment.status().equals("paused")) {
-            return Optional.of(new Standstill(Setback.FINAL, "its deployment is paused"));
+            return Optional.of(new SchedulerStall(StartBlocker.FINAL, "its deployment is paused"));
         }
         return Optional.empty();
     }
 
-    /** Whether the setback of a task is one of this wait. Where Nomad's next attempt may well succeed, only a {@link Standstill} is. */
+    /** Whether the setback of a task is one of this wait. Where Nomad's next attempt may well succeed, only a {@link SchedulerStall} is. */
     private boolean counts(StoppedTask task, JobState state) {
         Allocation allocation = task.allocation();
         if (expectsFailure) {

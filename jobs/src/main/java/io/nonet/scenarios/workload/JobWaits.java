@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.jobs.internal.health.ClientView;
-import io.nonet.jobs.internal.health.EarlyEnds;
+import io.nonet.jobs.internal.health.EarlyExitCheck;
 import io.nonet.jobs.internal.health.JobVersion;
-import io.nonet.jobs.internal.health.Setback.Limit;
+import io.nonet.jobs.internal.health.StartBlocker.Limit;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
@@ -99,7 +99,7 @@ record JobWaits(RunningJob job, Limit limitBy) {
         return state -> {
             Optional<String> lack = byAgents.apply(state).or(state::lackOnMachines);
             if (lack.isEmpty()) {
-                EarlyEnds.watch(
+                EarlyExitCheck.watch(
                         job.cluster(),
                         state.version(),
                         state.live().stream().map(AllocationHealth::allocation).toList());

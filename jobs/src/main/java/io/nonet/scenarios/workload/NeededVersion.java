@@ -8,7 +8,7 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.junit.Story;
 import io.nonet.topology.Agent;
 import io.nonet.topology.JobSetting;
@@ -143,7 +143,7 @@ final class NeededVersion {
                 .map(use -> "\n  - " + use.block().locate(use.what()) + " needs Nomad " + inWords(use.accepted()))
                 .collect(Collectors.joining());
         Optional<String> needed = accepting(uses.stream().map(Use::accepted).toList());
-        String remedy = needed.map(version -> MadeUp.versionChoice(version) + ".")
+        String remedy = needed.map(version -> PlaceholderTexts.versionChoice(version) + ".")
                 .orElse("remove these, or the older settings that newer versions refuse.");
         String text = file + " needs another version of Nomad than " + String.join(" and ", versions) + ":" + list
                 + "\n  What to do: " + remedy;

@@ -14,7 +14,7 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.placement.Constraint;
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.template.TemplateSyntax;
 import io.nonet.junit.Story;
@@ -146,7 +146,7 @@ final class NewerJob {
         for (Use use : uses) {
             if (use.treatment() == Treatment.NEED) {
                 String statement = use.words() + " needs Nomad " + NeededVersion.inWords(use.versions()) + ". "
-                        + MadeUp.versionChoice(version);
+                        + PlaceholderTexts.versionChoice(version);
                 needs.putIfAbsent(
                         use.words(),
                         new Origin("", file, use.line()).obstacle(statement).needing(Optional.of(version)));
@@ -165,7 +165,7 @@ final class NewerJob {
         NeededVersion.accepting(uses.stream().map(Use::versions).toList())
                 .ifPresent(version -> words(uses, use -> use.treatment() == Treatment.CAVEAT)
                         .forEach(setting -> gaps.add("Nonet leaves out " + setting + ", which needs a newer Nomad. "
-                                + MadeUp.versionChoice(version) + ".")));
+                                + PlaceholderTexts.versionChoice(version) + ".")));
         return Substitutes.of(madeUp).and(Substitutes.ofGaps(FindingType.SETTING_LEFT_OUT, gaps));
     }
 

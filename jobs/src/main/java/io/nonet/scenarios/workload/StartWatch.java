@@ -9,8 +9,8 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.jobs.internal.health.JobVersion;
-import io.nonet.jobs.internal.health.Setback;
-import io.nonet.jobs.internal.health.Setback.Limit;
+import io.nonet.jobs.internal.health.StartBlocker;
+import io.nonet.jobs.internal.health.StartBlocker.Limit;
 import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -261,7 +261,7 @@ public final class StartWatch {
                 boolean cannotStart = state.state().equals("pending")
                         && cause(state).filter(StartWatch::isCause).isPresent();
                 if (state.failed() || cannotStart) {
-                    Optional<Setback> setback =
+                    Optional<StartBlocker> setback =
                             setback(version.model(), state, ends(sameName, name), newest.taskGroup());
                     cause(state).ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, setback)));
                 }
@@ -285,21 +285,22 @@ public final class StartWatch {
                 .sum();
     }
 
-    private static Optional<Setback> setback(JobModel model, TaskState state, long ends, String group) {
+    private static Optional<StartBlocker> setback(JobModel model, TaskState state, long ends, String group) {
         // A missing program is missing on every client.
         if (mentions(state, "unrecoverable")) {
-            return state.failed() ? Optional.of(Setback.FINAL) : Optional.empty();
+            return state.failed() ? Optional.of(StartBlocker.FINAL) : Optional.empty();
         }
         // Another task of the job may write what the template waits for; without one nobody will.
         if (cause(state).filter(EventType.TEMPLATE_WAITS::matches).isPresent()) {
-            return model.tasks().size() == 1 ? Optional.of(Setback.NO_DATA) : Optional.empty();
+            return model.tasks().size() == 1 ? Optional.of(StartBlocker.NO_DATA) : Optional.empty();
         }
         boolean restarts = !state.failed()
                 && EventType.restartDelay(state).orElse(Duration.ZERO).compareTo(LONGEST_DELAY) <= 0;
         if (restarts || (ends < MAX_ENDS && isRescheduled(model, group))) {
             return Optional.empty();
         }
-        return Optional.of(state.failed() && !isRescheduled(model, group) ? Setback.FINAL : Setback.REPEATED_FAILURE);
+        return Optional.of(
+                state.failed() && !isRescheduled(model, group) ? StartBlocker.FINAL : StartBlocker.REPEATED_FAILURE);
     }
 
     private static boolean mentions(TaskState state, String text) {
@@ -330,7 +331,7 @@ public final class StartWatch {
      * @param cause the event that says why
      * @param setback empty if Nomad will soon start it again
      */
-    record StoppedTask(Allocation allocation, String name, Event cause, Optional<Setback> setback) {
+    record StoppedTask(Allocation allocation, String name, Event cause, Optional<StartBlocker> setback) {
         /** When Nomad restarts the task; empty if it does not. */
         String restart() {
             return Optional.ofNullable(allocation.taskStates().get(name))

@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.placement.ClientProperties;
-import io.nonet.jobs.internal.placement.VolumeHomes;
+import io.nonet.jobs.internal.placement.VolumePlacement;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
@@ -46,7 +46,7 @@ final class VolumeLayout {
                 : Stream.concat(Stream.of(job), together.stream()).toList();
         this.models = this.together.stream().map(AdaptedJob::model).toList();
         this.offered = offered;
-        this.homes = VolumeHomes.choose(
+        this.homes = VolumePlacement.choose(
                 topology,
                 models,
                 name -> isOpen(name) && foldersOf(name).size() <= 1,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.TimingError;
-import io.nonet.jobs.internal.health.Setback;
+import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -84,7 +84,7 @@ public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison 
     private static void awaitCount(
             RunningJob job, int count, Duration limit, Function<JobState, Optional<String>> lack) {
         // A scenario ends tasks and takes their room on purpose.
-        new JobWait(job, Setback.Limit.USUAL, warning -> {})
+        new JobWait(job, StartBlocker.Limit.USUAL, warning -> {})
                 .withChecks()
                 .until("job " + job.id() + " has " + count + " healthy allocations", limit, lack);
     }

@@ -19,7 +19,7 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.VersionFacts;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -151,7 +151,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @Test
     @DisplayName("a drain moves a service that Nomad itself lists, and no request fails")
     void aServiceWithoutConsulMoves() {
-        JobFile job = new SoundJob(ShippedJobs.driver(cluster.topology()), false, false, true).prepare(cluster);
+        JobFile job = new KnownGoodJob(ShippedJobs.driver(cluster.topology()), false, false, true).prepare(cluster);
         Trial.of(job)
                 .against(Disturbance.DRAINED_CLIENT)
                 .withoutControl()

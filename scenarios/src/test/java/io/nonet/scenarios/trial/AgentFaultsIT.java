@@ -7,7 +7,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Driver;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class AgentFaultsIT {
         List<Disturbance> chosen = Disturbance.chosen(
                 "frozen-agent,restarted-docker,lost-datagrams,isolated-consul-leader,full-disk,isolated-nomad-leader");
 
-        TrialResult result = Trial.of(SoundJob.of(Driver.DOCKER).prepare(cluster))
+        TrialResult result = Trial.of(KnownGoodJob.of(Driver.DOCKER).prepare(cluster))
                 .against(chosen)
                 .run(cluster);
 

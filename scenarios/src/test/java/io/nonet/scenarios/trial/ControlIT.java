@@ -21,7 +21,7 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
-import io.nonet.trial.internal.run.ControlRun;
+import io.nonet.trial.internal.run.BaselineRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ class ControlIT {
                 Disturbance.HUNG_TASK, Disturbance.CRASHING_TASK, Disturbance.CHANGED_KEY, Disturbance.LOST_ARTIFACTS);
         String versions = Release.untested(cluster.topology()).orElseThrow();
 
-        ControlRun control = ControlRun.run(List.of(job), versions, calledFor, 0, Duration.ZERO);
+        BaselineRun control = BaselineRun.run(List.of(job), versions, calledFor, 0, Duration.ZERO);
 
         assertThat(calledFor)
                 .map(one -> control.judge(failureIn(one)))

@@ -10,7 +10,7 @@ import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.MeshNeeds;
 import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.topology.Driver;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class MeshIT {
         TrialResult result = Trial.of(
                         mesh(needs, text -> text),
                         ShippedJobFiles.read("gateways"),
-                        SoundJob.of(Driver.RAW_EXEC).prepare(cluster))
+                        KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster))
                 .request("entrance GET /open")
                 .against(Disturbance.LOST_NOMAD_LEADER)
                 .run(cluster);

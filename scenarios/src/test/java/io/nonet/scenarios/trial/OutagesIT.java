@@ -9,7 +9,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Driver;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OutagesIT {
     @Test
     void aSpreadJobSurvivesTheLossOfMachines(Cluster cluster) {
-        JobFile sound = SoundJob.of(Driver.RAW_EXEC).prepare(cluster);
+        JobFile sound = KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster);
         JobFile spread = new JobFile(sound.name(), sound.hcl().replace("count = 2", "count = 3"));
         TrialResult result = Trial.of(spread)
                 .against(

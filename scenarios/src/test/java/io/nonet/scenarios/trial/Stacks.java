@@ -4,7 +4,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.ShippedJobFiles;
 import io.nonet.topology.Driver;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import java.util.List;
 
 /** Two jobs, of which {@code NAME-web} calls {@code NAME-db}. */
@@ -18,7 +18,7 @@ final class Stacks {
      */
     static List<JobFile> of(Cluster cluster, String name, String kind, boolean isCareful) {
         if (kind.equals("docker")) {
-            var unused = SoundJob.of(Driver.DOCKER).prepare(cluster);
+            var unused = KnownGoodJob.of(Driver.DOCKER).prepare(cluster);
         }
         JobFile file = ShippedJobFiles.read("stack")
                 .withVariable("name", name)

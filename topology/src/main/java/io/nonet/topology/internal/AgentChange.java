@@ -50,7 +50,7 @@ public record AgentChange(Topology from, Topology to) {
                         true));
             }
         }
-        WrittenAgents written = written();
+        RehearsalAgents written = written();
         for (Profile today : profiles(from)) {
             counterpart(today).ifPresent(next -> found.addAll(new SettingChanges(this, written).between(today, next)));
         }
@@ -93,12 +93,12 @@ public record AgentChange(Topology from, Topology to) {
         return List.copyOf(found);
     }
 
-    private WrittenAgents written() {
-        return new WrittenAgents(from, to, today -> counterpart(today).orElse(today));
+    private RehearsalAgents written() {
+        return new RehearsalAgents(from, to, today -> counterpart(today).orElse(today));
     }
 
     /** The files of a running cluster's nodes: those before the change, and those after it. */
-    public List<WrittenFiles> filesOn(Topology running) {
+    public List<RehearsalFiles> filesOn(Topology running) {
         return written().on(running, applyTo(running));
     }
 
@@ -129,8 +129,8 @@ public record AgentChange(Topology from, Topology to) {
 
     private static List<String> names(Profile profile) {
         return profile.files().stream()
-                .map(CleanFile::name)
-                .filter(name -> !name.equals(CleanFile.NONETS))
+                .map(FilteredFile::name)
+                .filter(name -> !name.equals(FilteredFile.NONETS))
                 .toList();
     }
 

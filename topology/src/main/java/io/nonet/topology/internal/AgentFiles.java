@@ -3,7 +3,7 @@ package io.nonet.topology.internal;
 import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentText.Use;
-import io.nonet.topology.internal.Remarks.Obstacle;
+import io.nonet.topology.internal.FolderMessages.Obstacle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ final class AgentFiles {
             "(?is)(.*/)?((consul|nomad)([-_./](server|client|agent)s?[-_]?\\d*)?|(server|client)[-_.](consul|nomad))\\.(hcl|json)");
 
     private final String root;
-    private final Remarks remarks;
+    private final FolderMessages remarks;
     private final List<Read> onlyVariables = new ArrayList<>();
     private final Map<List<String>, Neighbours> neighbours = new HashMap<>();
 
@@ -52,7 +52,7 @@ final class AgentFiles {
         boolean isAgents;
     }
 
-    private AgentFiles(String root, Remarks remarks) {
+    private AgentFiles(String root, FolderMessages remarks) {
         this.root = root;
         this.remarks = remarks;
     }
@@ -62,7 +62,7 @@ final class AgentFiles {
      *
      * @param root the name of the user's folder, which may tell whose it is
      */
-    static List<AgentFile> among(String root, List<AgentText> texts, Remarks remarks) {
+    static List<AgentFile> among(String root, List<AgentText> texts, FolderMessages remarks) {
         AgentFiles reader = new AgentFiles(root, remarks);
         Set<Agent> byPlaybooks = texts.stream()
                 .filter(text -> text.use().isByPlaybook() && AgentText.hasAgentsKeys(text.text()))

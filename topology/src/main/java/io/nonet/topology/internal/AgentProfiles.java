@@ -22,24 +22,24 @@ import java.util.stream.Stream;
  * @param notes what became of each setting; none for a running cluster
  * @param withheld is not stored either
  */
-public record AgentProfiles(String folder, List<Profile> profiles, List<Note> notes, Withheld withheld) {
+public record AgentProfiles(String folder, List<Profile> profiles, List<Note> notes, WithheldSettings withheld) {
     /**
      * The behaviour of one agent on one kind of machine.
      *
      * @param nodes those that were derived for this kind
-     * @param hcl its {@link CleanFile}s with the honoured settings, also those of other versions. An empty list of servers asks for Nonet's
+     * @param hcl its {@link FilteredFile}s with the honoured settings, also those of other versions. An empty list of servers asks for Nonet's
      */
     public record Profile(Agent agent, List<NodeSpec> nodes, String hcl) {
         public Profile {
             nodes = List.copyOf(nodes);
         }
 
-        static Profile of(Agent agent, List<NodeSpec> nodes, List<CleanFile> files) {
-            return new Profile(agent, nodes, CleanFile.write(files));
+        static Profile of(Agent agent, List<NodeSpec> nodes, List<FilteredFile> files) {
+            return new Profile(agent, nodes, FilteredFile.write(files));
         }
 
-        List<CleanFile> files() {
-            return CleanFile.read(hcl);
+        List<FilteredFile> files() {
+            return FilteredFile.read(hcl);
         }
 
         /** The same with settings after all others. */
@@ -47,7 +47,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
             return of(
                     agent,
                     nodes,
-                    Stream.concat(files().stream(), Stream.of(new CleanFile(CleanFile.NONETS, more)))
+                    Stream.concat(files().stream(), Stream.of(new FilteredFile(FilteredFile.NONETS, more)))
                             .toList());
         }
     }
@@ -82,13 +82,13 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
     }
 
     public AgentProfiles(String folder, List<Profile> profiles, List<Note> notes) {
-        this(folder, profiles, notes, Withheld.NOTHING);
+        this(folder, profiles, notes, WithheldSettings.NOTHING);
     }
 
     /** The honoured settings that an agent runs with. */
     public AgentSettings settings(Agent agent, NodeSpec node) {
         return Merge.of(
-                agent, files(agent, node).stream().map(CleanFile::settings).toList());
+                agent, files(agent, node).stream().map(FilteredFile::settings).toList());
     }
 
     /** Returns all settings that the user's files state for a profile, including those that no node gets. */
@@ -102,10 +102,10 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
     }
 
     private static String nameOf(Profile profile) {
-        return Withheld.nameOf(profile.agent(), profile.nodes().get(0));
+        return WithheldSettings.nameOf(profile.agent(), profile.nodes().get(0));
     }
 
-    /** The values that a client's files state and it does not get; see {@link Withheld}. */
+    /** The values that a client's files state and it does not get; see {@link WithheldSettings}. */
     public Map<String, String> withheld(NodeSpec client) {
         return nearest(Agent.NOMAD, Role.NOMAD_CLIENT.label(), client)
                 .map(profile ->
@@ -126,10 +126,10 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
     }
 
     /** In the order in which an agent reads them. A node that was not derived gets those of the kinds that have its roles. */
-    List<CleanFile> files(Agent agent, NodeSpec node) {
+    List<FilteredFile> files(Agent agent, NodeSpec node) {
         String server = agent.servers().label();
         String client = clientOf(agent);
-        List<CleanFile> files = new ArrayList<>();
+        List<FilteredFile> files = new ArrayList<>();
         roles(agent, node).forEach((profile, its) -> profile.files()
                 .forEach(file ->
                         files.add(file.without(setting -> !its.contains(setting.isWithin("server") ? server : client)

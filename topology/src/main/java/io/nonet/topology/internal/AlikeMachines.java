@@ -22,7 +22,7 @@ final class AlikeMachines {
     private AlikeMachines() {}
 
     /** @param machines the files of each */
-    static List<List<AgentFile>> few(Collection<List<AgentFile>> machines, Remarks remarks) {
+    static List<List<AgentFile>> few(Collection<List<AgentFile>> machines, FolderMessages remarks) {
         List<List<AgentFile>> kept = firstOfEachKind(machines, true);
         if (kept.size() > MOST_CLIENTS) {
             kept = firstOfEachKind(machines, false);

@@ -26,7 +26,7 @@ public final class ApiProxy {
         return agent == Agent.CONSUL ? 8498 : 8497;
     }
 
-    static void write(WrittenFiles written, NodeFiles files) {
+    static void write(RehearsalFiles written, NodeFiles files) {
         List<Agent> users = Stream.of(Agent.values()).filter(written::areUsers).toList();
         for (Agent agent : users) {
             written.of(agent, files.node).ifPresent(own -> {
@@ -67,7 +67,7 @@ public final class ApiProxy {
     }
 
     /** The image's variables would give Nomad and its tasks addresses and certificates that the files do not. */
-    private static String start(WrittenAgent own, NodeFiles files, List<Agent> users) {
+    private static String start(RehearsalAgent own, NodeFiles files, List<Agent> users) {
         Agent agent = own.agent();
         boolean isConsul = agent == Agent.CONSUL;
         int plain = own.port("http", isConsul ? 8500 : Port.NOMAD_HTTPS.number());
@@ -127,7 +127,7 @@ public final class ApiProxy {
                                 .map(one -> "%1$s%2$s_ADDR %1$s_CACERT %1$s_CLIENT_CERT %1$s_CLIENT_KEY"
                                         .formatted(one.name(), one == Agent.CONSUL ? "_HTTP" : ""))
                                 .collect(Collectors.joining(" ")),
-                        WrittenNode.CA_FOLDER,
+                        RehearsalNode.CA_FOLDER,
                         NodeFiles.CA_FILE,
                         NodeFiles.CERTIFICATE_FILE,
                         NodeFiles.KEY_FILE,

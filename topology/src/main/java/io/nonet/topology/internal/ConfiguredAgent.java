@@ -1,7 +1,7 @@
 package io.nonet.topology.internal;
 
 import io.nonet.topology.Agent;
-import io.nonet.topology.internal.Remarks.Obstacle;
+import io.nonet.topology.internal.FolderMessages.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
      * Finds the agents of one system. All files of a folder such as {@code nomad.d} make one agent. Elsewhere each file with a role makes
      * one, and the others add to the nearest.
      */
-    static List<ConfiguredAgent> among(Agent agent, String root, List<AgentFile> all, Remarks remarks) {
+    static List<ConfiguredAgent> among(Agent agent, String root, List<AgentFile> all, FolderMessages remarks) {
         List<ConfiguredAgent> found = new ArrayList<>();
         List<AgentFile> fragments = new ArrayList<>();
         all.stream()
@@ -121,7 +121,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
                 files);
     }
 
-    private static void refuseWithoutRole(AgentFile file, Remarks remarks) {
+    private static void refuseWithoutRole(AgentFile file, FolderMessages remarks) {
         remarks.refuse(Obstacle.ROLES, file.text().file() + ": no file says whether its agent is a server or a client");
     }
 
@@ -136,7 +136,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
     }
 
     /** Whether the files of an agent's folder contradict each other, so that no machine has all of them. */
-    private static boolean hasAlternatives(List<AgentFile> withRole, Remarks remarks) {
+    private static boolean hasAlternatives(List<AgentFile> withRole, FolderMessages remarks) {
         boolean areNamed =
                 withRole.stream().allMatch(file -> file.makesServer() ? file.isNamedServer() : file.isNamedClient());
         boolean contradict = false;

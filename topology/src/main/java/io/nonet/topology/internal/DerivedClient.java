@@ -26,7 +26,7 @@ final class DerivedClient {
     private DerivedClient() {}
 
     /** Always with its datacenter and its drivers. */
-    static ClientSettings of(ConfiguredAgent user, HonouredSettings filter, Remarks remarks) {
+    static ClientSettings of(ConfiguredAgent user, HonouredSettings filter, FolderMessages remarks) {
         AgentSettings settings = user.settings();
         AgentSettings honoured = filter.of(user);
         NodeGroup group = NodeGroup.named("client").runs(Role.NOMAD_CLIENT).datacenter("dc1");
@@ -75,12 +75,12 @@ final class DerivedClient {
                     .get(0)
                     .client();
         } catch (TopologyException e) {
-            remarks.refuse(Remarks.Obstacle.CLIENT, user.origin() + ": " + e.getMessage());
+            remarks.refuse(FolderMessages.Obstacle.CLIENT, user.origin() + ": " + e.getMessage());
             return ClientSettings.DEFAULT;
         }
     }
 
-    private static Driver[] drivers(AgentSettings settings, AgentSettings honoured, Remarks remarks) {
+    private static Driver[] drivers(AgentSettings settings, AgentSettings honoured, FolderMessages remarks) {
         List<String> allowed = listed(settings, "allowlist", "whitelist");
         List<String> denied = listed(settings, "denylist", "blacklist");
         Driver[] drivers = Stream.of(Driver.values())

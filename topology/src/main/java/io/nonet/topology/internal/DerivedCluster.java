@@ -35,13 +35,13 @@ public record DerivedCluster(
      * @param remarks has what there was to say while the texts were found
      * @throws TopologyException if they are not those of one cluster; has all places to look at
      */
-    public static DerivedCluster of(String folder, List<AgentText> texts, Remarks remarks) {
+    public static DerivedCluster of(String folder, List<AgentText> texts, FolderMessages remarks) {
         // Only its own name tells what it is.
         String root = folder.replaceFirst("/+$", "").replaceFirst("(?s).*/", "");
         List<AgentFile> files = AgentFiles.among(root, texts, remarks);
         for (Agent agent : Agent.values()) {
             // While values are missing, so are roles; that is no problem of its own.
-            Environments.requireOne(folder, ConfiguredAgent.among(agent, root, files, new Remarks()), remarks);
+            Environments.requireOne(folder, ConfiguredAgent.among(agent, root, files, new FolderMessages()), remarks);
         }
         remarks.requireNoProblem(folder);
         if (files.isEmpty()) {
@@ -121,7 +121,8 @@ public record DerivedCluster(
                 .orElseThrow();
     }
 
-    private static void addMissingRoles(List<ConfiguredAgent> consuls, List<ConfiguredAgent> nomads, Remarks remarks) {
+    private static void addMissingRoles(
+            List<ConfiguredAgent> consuls, List<ConfiguredAgent> nomads, FolderMessages remarks) {
         if (consuls.isEmpty() && nomads.stream().noneMatch(DerivedCluster::usesConsul)) {
             remarks.assume("no Consul, since no file names it (if you run it, add its files)");
         } else if (consuls.stream().noneMatch(ConfiguredAgent::isServer)) {
@@ -164,7 +165,7 @@ public record DerivedCluster(
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+|-+$", "");
     }
 
-    private static String label(String key, Optional<String> stated, String usual, Remarks remarks) {
+    private static String label(String key, Optional<String> stated, String usual, FolderMessages remarks) {
         String name = stated.orElse(usual);
         String label = label(name);
         if (label.isEmpty()) {
@@ -203,7 +204,7 @@ public record DerivedCluster(
         return nodes;
     }
 
-    private static Withheld withheld(
+    private static WithheldSettings withheld(
             Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter, SourceFiles sources) {
         Map<String, Map<String, String>> values = new LinkedHashMap<>();
         nodes.forEach(
@@ -211,11 +212,11 @@ public record DerivedCluster(
         Map<String, List<AgentText>> texts = new LinkedHashMap<>();
         Map<String, List<AgentSetting>> stated = new LinkedHashMap<>();
         nodes.forEach((node, machine) -> machine.agents().forEach(user -> {
-            String name = Withheld.nameOf(user.agent(), node);
+            String name = WithheldSettings.nameOf(user.agent(), node);
             texts.put(name, user.files().stream().map(AgentFile::text).toList());
             stated.put(name, user.settings().all());
         }));
-        return new Withheld(values, texts, stated, sources);
+        return new WithheldSettings(values, texts, stated, sources);
     }
 
     /** @param policy Consul's default one if the files have ACLs. Else {@code --acl} brings its own */
@@ -236,7 +237,7 @@ public record DerivedCluster(
                 policy.ifPresent(word -> more.add(AgentSetting.of("acl.default_policy", AgentSetting.Form.TEXT, word)));
                 more.addAll(user.files().isEmpty() ? domains : List.of());
             }
-            List<CleanFile> files = filter.files(user).stream()
+            List<FilteredFile> files = filter.files(user).stream()
                     .map(file -> file.without(setting -> setting.isWithin("acl.default_policy") && policy.isEmpty()))
                     .toList();
             profiles.add(Profile.of(user.agent(), its, files).with(more));

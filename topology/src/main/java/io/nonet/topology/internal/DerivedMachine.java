@@ -5,7 +5,7 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
-import io.nonet.topology.internal.Remarks.Obstacle;
+import io.nonet.topology.internal.FolderMessages.Obstacle;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,7 +20,8 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
     private static final int USUAL_COUNT = 3;
 
     /** Decides how many machines each agent stands for, and which agents share one. */
-    static List<DerivedMachine> of(List<ConfiguredAgent> consuls, List<ConfiguredAgent> nomads, Remarks remarks) {
+    static List<DerivedMachine> of(
+            List<ConfiguredAgent> consuls, List<ConfiguredAgent> nomads, FolderMessages remarks) {
         List<ConfiguredAgent> consulServers = new ArrayList<>(servers(consuls, "bootstrap_expect", remarks));
         List<ConfiguredAgent> nomadServers = servers(nomads, "server.bootstrap_expect", remarks);
         List<ConfiguredAgent> consulClients =
@@ -54,7 +55,7 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
     }
 
     /** One entry for each server. */
-    private static List<ConfiguredAgent> servers(List<ConfiguredAgent> agents, String key, Remarks remarks) {
+    private static List<ConfiguredAgent> servers(List<ConfiguredAgent> agents, String key, FolderMessages remarks) {
         List<ConfiguredAgent> kinds =
                 agents.stream().filter(ConfiguredAgent::isServer).toList();
         if (kinds.isEmpty()) {
@@ -92,7 +93,7 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
 
     /** One entry for each client that is no server. Two of a kind let a job that needs this kind move. */
     private static List<ConfiguredAgent> clients(
-            List<ConfiguredAgent> nomads, List<ConfiguredAgent> servers, Remarks remarks) {
+            List<ConfiguredAgent> nomads, List<ConfiguredAgent> servers, FolderMessages remarks) {
         List<ConfiguredAgent> kinds =
                 nomads.stream().filter(nomad -> !nomad.isServer()).toList();
         boolean areMachines = kinds.size() > 1
@@ -112,7 +113,7 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
     }
 
     /** The value of a key that all agents of one cluster agree on, if any states it. */
-    static Optional<String> agreed(List<ConfiguredAgent> agents, String key, Remarks remarks) {
+    static Optional<String> agreed(List<ConfiguredAgent> agents, String key, FolderMessages remarks) {
         List<AgentSetting> stated = agents.stream()
                 .flatMap(agent -> agent.settings().last(key).stream())
                 .filter(setting -> !setting.text().matches("0?"))

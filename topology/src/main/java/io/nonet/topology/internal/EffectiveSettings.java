@@ -23,14 +23,17 @@ public final class EffectiveSettings {
 
     /** Returns the texts of the files that Nonet writes for an agent, in the order of their names. */
     public static Map<String, String> files(Topology topology, NodeSpec node, Agent agent) {
-        return WrittenFiles.asLaunched(topology).textsOf(node, agent);
+        return RehearsalFiles.asLaunched(topology).textsOf(node, agent);
     }
 
     /** Returns only the settings that an agent has from the user's {@code --like} folder. */
     public static AgentSettings fromUser(Topology topology, NodeSpec node, Agent agent) {
-        List<CleanFile> files = topology.like().orElseThrow().files(agent, node);
+        List<FilteredFile> files = topology.like().orElseThrow().files(agent, node);
         return merge(
-                topology, node, agent, files.stream().map(CleanFile::settings).toList());
+                topology,
+                node,
+                agent,
+                files.stream().map(FilteredFile::settings).toList());
     }
 
     private static AgentSettings merge(Topology topology, NodeSpec node, Agent agent, List<List<AgentSetting>> files) {

@@ -51,7 +51,7 @@ public final class Egress implements Component {
 
     /** Whether a cluster has these rules. */
     public static boolean isFiltered(Topology topology) {
-        return !topology.allow().contains(Allowed.ALL);
+        return !topology.allow().contains(AllowList.ALL);
     }
 
     /** Whether no agent can call anything outside. Before 1.5, Nomad's client downloads artifacts itself. */
@@ -162,7 +162,7 @@ public final class Egress implements Component {
                 "meta skuid 100-999 udp dport { 67, 123 } accept",
                 "ip daddr @allowed accept"));
         files.topology.allow().stream()
-                .filter(Allowed::isAddress)
+                .filter(AllowList::isAddress)
                 .forEach(address -> rules.add("ip daddr " + address + " accept"));
         return rules.stream().collect(Collectors.joining("\n    ", "    ", "\n")) + DOWNLOADS;
     }

@@ -14,8 +14,8 @@ final class Environments {
     private Environments() {}
 
     /** Asks the user for one if the agents of one system are in several. */
-    static void requireOne(String folder, List<ConfiguredAgent> agents, Remarks remarks) {
-        choices(folder, agents).forEach(choice -> remarks.refuse(Remarks.Obstacle.CLUSTERS, choice));
+    static void requireOne(String folder, List<ConfiguredAgent> agents, FolderMessages remarks) {
+        choices(folder, agents).forEach(choice -> remarks.refuse(FolderMessages.Obstacle.CLUSTERS, choice));
     }
 
     /** The innermost ones; none if the agents are those of one cluster. */

@@ -4,7 +4,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
 import io.nonet.topology.internal.AgentSetting.Form;
-import io.nonet.topology.internal.Remarks.Obstacle;
+import io.nonet.topology.internal.FolderMessages.Obstacle;
 import io.nonet.topology.internal.SettingTable.Row;
 import io.nonet.topology.internal.SettingTable.Treatment;
 import java.util.ArrayList;
@@ -44,11 +44,11 @@ final class HonouredSettings {
                     + "|\\w\\.([a-z]{2}|com|net|org|dev|app|cloud|corp|lan|home|local|internal|example|test)(?![\\w-])"
                     + "|(?=[a-z+]{0,19}\\d)[a-z\\d+]{20}|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}|\\p{Cc}");
 
-    private final Remarks remarks;
+    private final FolderMessages remarks;
     private final Set<String> secrets;
     private final Map<String, Map<String, Integer>> masked = new HashMap<>();
 
-    HonouredSettings(List<AgentFile> files, Remarks remarks) {
+    HonouredSettings(List<AgentFile> files, FolderMessages remarks) {
         this.remarks = remarks;
         this.secrets = files.stream()
                 .flatMap(file -> file.settings()
@@ -65,13 +65,13 @@ final class HonouredSettings {
     /** The honoured settings that an agent runs with. */
     AgentSettings of(ConfiguredAgent user) {
         return Merge.of(
-                user.agent(), files(user).stream().map(CleanFile::settings).toList());
+                user.agent(), files(user).stream().map(FilteredFile::settings).toList());
     }
 
     /** Notes what becomes of each setting of an agent, and returns its files with only the honoured ones, and one for what follows from all. */
-    List<CleanFile> files(ConfiguredAgent user) {
+    List<FilteredFile> files(ConfiguredAgent user) {
         AgentSettings all = user.settings();
-        List<CleanFile> files = new ArrayList<>();
+        List<FilteredFile> files = new ArrayList<>();
         List<AgentSetting> last = new ArrayList<>();
         for (AgentFile file : user.files()) {
             List<AgentSetting> honoured = new ArrayList<>();
@@ -88,14 +88,14 @@ final class HonouredSettings {
                     honoured.add(setting);
                 }
             }
-            files.add(new CleanFile(file.text().file(), honoured));
+            files.add(new FilteredFile(file.text().file(), honoured));
         }
         if (user.agent() == Agent.NOMAD) {
             last.addAll(joins(all));
         } else if (!all.isOn("connect.enabled", true)) {
             last.add(AgentSetting.of("connect.enabled", Form.LITERAL, "false"));
         }
-        files.add(new CleanFile(CleanFile.NONETS, last));
+        files.add(new FilteredFile(FilteredFile.NONETS, last));
         return files;
     }
 
@@ -213,7 +213,7 @@ final class HonouredSettings {
         }
         Map<String, Integer> numbers = masked.computeIfAbsent(setting.key(), any -> new HashMap<>());
         numbers.putIfAbsent(setting.text(), numbers.size() + 1);
-        return (Withheld.MASK + "-" + numbers.get(setting.text())).replaceFirst("-1$", "");
+        return (WithheldSettings.MASK + "-" + numbers.get(setting.text())).replaceFirst("-1$", "");
     }
 
     private Optional<AgentSetting> typed(AgentSetting setting, String type) {

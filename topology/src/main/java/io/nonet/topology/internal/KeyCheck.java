@@ -41,7 +41,7 @@ public final class KeyCheck {
 
     private String placeIn(String refusal, NodeSpec node) {
         List<String> files = topology.like().orElseThrow().files(agent, node).stream()
-                .map(CleanFile::name)
+                .map(FilteredFile::name)
                 .toList();
         return topology.like().orElseThrow().notes().stream()
                 .filter(note -> note.outcome() == AgentProfiles.Outcome.HONOURED

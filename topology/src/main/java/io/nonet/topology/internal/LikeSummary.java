@@ -216,7 +216,7 @@ public final class LikeSummary {
                     "needs " + note.agent().title() + " " + note.versions().text());
         }
         Predicate<AgentSetting> isIt = setting -> setting.key().equals(note.key())
-                && List.of(fileOf(note), CleanFile.NONETS).contains(setting.file());
+                && List.of(fileOf(note), FilteredFile.NONETS).contains(setting.file());
         if (given.stream().noneMatch(isIt)) {
             return new Note(Outcome.LEFT_OUT, note.place(), note.key(), "no node has it");
         }
@@ -247,8 +247,8 @@ public final class LikeSummary {
         for (NodeSpec node : topology.nodes()) {
             List<String> files = Stream.of(Agent.values())
                     .flatMap(agent -> profiles.files(agent, node).stream())
-                    .map(CleanFile::name)
-                    .filter(name -> !name.equals(CleanFile.NONETS))
+                    .map(FilteredFile::name)
+                    .filter(name -> !name.equals(FilteredFile.NONETS))
                     .distinct()
                     .toList();
             nodes.computeIfAbsent(files, any -> new ArrayList<>()).add(node.name());

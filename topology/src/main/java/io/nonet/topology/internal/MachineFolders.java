@@ -17,7 +17,7 @@ final class MachineFolders {
     private MachineFolders() {}
 
     /** In the order of their new paths. */
-    static List<AgentFile> arrange(List<AgentFile> files, Remarks remarks) {
+    static List<AgentFile> arrange(List<AgentFile> files, FolderMessages remarks) {
         List<AgentFile> found = new ArrayList<>(ofFewMachines(
                 files.stream().filter(file -> file.use() == Use.FOUND).toList(), remarks));
         groups(
@@ -56,7 +56,7 @@ final class MachineFolders {
                 .toList();
     }
 
-    private static List<AgentFile> ofHosts(List<AgentFile> files, Remarks remarks) {
+    private static List<AgentFile> ofHosts(List<AgentFile> files, FolderMessages remarks) {
         boolean someRunNomad = runsNomad(files);
         // A group that only prepares machines, or an agent that gets its role from flags.
         List<List<AgentFile>> hosts = groups(files, file -> file.text().kind()).stream()
@@ -76,7 +76,7 @@ final class MachineFolders {
     }
 
     /** A machine is a folder with one role for each agent, or else one file with a role. Files outside of machines stay. */
-    private static List<AgentFile> ofFewMachines(List<AgentFile> files, Remarks remarks) {
+    private static List<AgentFile> ofFewMachines(List<AgentFile> files, FolderMessages remarks) {
         Set<String> parents = files.stream()
                 .map(file -> machineFolder(file).replaceFirst("[^/]*/$", ""))
                 .collect(Collectors.toSet());

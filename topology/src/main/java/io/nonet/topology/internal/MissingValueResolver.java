@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * Decides what becomes of each setting that has a {@link MissingValue}, or that may or may not be there. It does not matter in what Nonet replaces.
  * What only sizes or names the cluster gets its default, and for all else the user is asked.
  */
-record MissingValueResolver(Agent agent, AgentText text, Remarks remarks) {
+record MissingValueResolver(Agent agent, AgentText text, FolderMessages remarks) {
     /** @param settings with the lines of the text */
     AgentFile resolve(List<AgentSetting> settings) {
         List<AgentSetting> kept = new ArrayList<>();

@@ -95,7 +95,7 @@ final class Resolver implements Component {
     private static String otherNames(NodeFiles files) {
         if (!files.topology.offline()) {
             // The log tells the names of the addresses that the packet filter has refused.
-            return Allowed.names(files.topology.allow()).stream()
+            return AllowList.names(files.topology.allow()).stream()
                     .map(name -> " '--nftset=/" + name + "/4#" + Egress.TABLE.replace(' ', '#') + "#allowed'")
                     .collect(Collectors.joining("", "--resolv-file=/etc/nonet/resolv.conf --log-queries=extra", ""));
         }

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lists the settings in which the next files of one kind of agent differ from today's, and tells of each whether a rehearsal makes it. */
-record SettingChanges(AgentChange change, WrittenAgents written) {
+record SettingChanges(AgentChange change, RehearsalAgents written) {
     List<Difference> between(Profile today, Profile next) {
         Topology from = change.from();
         Topology to = change.to();
@@ -27,7 +27,7 @@ record SettingChanges(AgentChange change, WrittenAgents written) {
         Map<String, AgentSetting> all = new LinkedHashMap<>(old);
         all.putAll(wanted);
         List<Difference> found = new ArrayList<>();
-        Optional<WrittenAgent> own = Optional.of(today)
+        Optional<RehearsalAgent> own = Optional.of(today)
                 .filter(any -> written.areUsers(today.agent()))
                 .map(kind -> written.of(kind, true));
         Predicate<AgentSetting> stays = setting -> own.isEmpty() && change.stays(setting);

@@ -30,18 +30,18 @@ final class StandInTokens {
     private final Set<String> keys = new TreeSet<>();
     private final Set<Agent> withAcls = EnumSet.noneOf(Agent.class);
 
-    /** @param agents today's and the next ones, each by its {@link Withheld#nameOf name} */
-    StandInTokens(Topology topology, List<Map<String, WrittenAgent>> agents) {
+    /** @param agents today's and the next ones, each by its {@link WithheldSettings#nameOf name} */
+    StandInTokens(Topology topology, List<Map<String, RehearsalAgent>> agents) {
         this.topology = topology;
         agents.stream()
                 .flatMap(some -> some.values().stream())
                 .flatMap(StandInTokens::tokens)
                 .filter(token -> token.key().matches(OF_MANAGEMENT))
                 .forEach(token -> namesBySecret.put(token.text(), TokenNames.operator(Agent.CONSUL)));
-        for (Map<String, WrittenAgent> some : agents) {
+        for (Map<String, RehearsalAgent> some : agents) {
             for (NodeSpec node : topology.nodes()) {
                 for (Agent agent : Agent.values()) {
-                    WrittenAgent own = some.get(Withheld.nameOf(agent, node));
+                    RehearsalAgent own = some.get(WithheldSettings.nameOf(agent, node));
                     if (own != null) {
                         if (own.hasAcls()) {
                             withAcls.add(agent);
@@ -55,14 +55,14 @@ final class StandInTokens {
         }
     }
 
-    private static Stream<AgentSetting> tokens(WrittenAgent agent) {
+    private static Stream<AgentSetting> tokens(RehearsalAgent agent) {
         return agent.stated()
                 .values()
-                .filter(setting -> setting.key().matches(WrittenAgent.TOKEN) && agent.follows(setting.key()))
+                .filter(setting -> setting.key().matches(RehearsalAgent.TOKEN) && agent.follows(setting.key()))
                 .filter(token -> !token.text().isEmpty());
     }
 
-    private void add(AgentSetting token, WrittenAgent agent, NodeSpec node) {
+    private void add(AgentSetting token, RehearsalAgent agent, NodeSpec node) {
         String name = namesBySecret.computeIfAbsent(token.text(), any -> "stand-in-" + (namesBySecret.size() + 1));
         if (!name.equals(TokenNames.operator(Agent.CONSUL))) {
             keys.add(token.key());
@@ -70,7 +70,7 @@ final class StandInTokens {
         }
     }
 
-    private List<String> rights(String key, WrittenAgent agent, NodeSpec node) {
+    private List<String> rights(String key, RehearsalAgent agent, NodeSpec node) {
         if (agent.agent() == Agent.NOMAD) {
             return ofNomad(node);
         }

@@ -42,7 +42,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
             for (Agent agent : topology.agents()) {
                 Map<String, List<String>> bySettings = new LinkedHashMap<>();
                 for (NodeSpec node : topology.nodes(agent)) {
-                    String settings = CleanFile.write(like.files(agent, node).stream()
+                    String settings = FilteredFile.write(like.files(agent, node).stream()
                             .filter(file -> !file.settings().isEmpty())
                             .toList());
                     bySettings

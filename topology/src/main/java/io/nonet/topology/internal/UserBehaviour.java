@@ -38,9 +38,9 @@ final class UserBehaviour {
         Predicate<AgentSetting> staysAway = setting -> staysAway(files, agent, setting);
         List<AgentSetting> last = new ArrayList<>();
         int number = 0;
-        for (CleanFile file : profiles.files(agent, files.node)) {
+        for (FilteredFile file : profiles.files(agent, files.node)) {
             List<AgentSetting> settings = file.without(staysAway).settings();
-            if (file.name().equals(CleanFile.NONETS)) {
+            if (file.name().equals(FilteredFile.NONETS)) {
                 settings.stream()
                         .filter(setting -> !getsText || !setting.key().matches("acl\\..*|(alt_)?domain"))
                         .forEach(last::add);

@@ -68,14 +68,14 @@ public final class AdviceEditor {
     /** The text after the first edit that it needs; empty if it needs none. */
     private Optional<String> edit(String text, Statement advice) {
         Statement file = Statement.file(text);
-        MeantBlocks meant = new MeantBlocks(spec, text, withoutSecrets);
+        AdviceTargets meant = new AdviceTargets(spec, text, withoutSecrets);
         return advice.body.stream()
                 .flatMap(wanted ->
-                        block(meant, wanted.name.equals("job") ? file : MeantBlocks.job(file), wanted).stream())
+                        block(meant, wanted.name.equals("job") ? file : AdviceTargets.job(file), wanted).stream())
                 .findFirst();
     }
 
-    private static Optional<String> block(MeantBlocks meant, Statement parent, Statement wanted) {
+    private static Optional<String> block(AdviceTargets meant, Statement parent, Statement wanted) {
         Optional<List<Statement>> found = meant.in(parent, wanted);
         if (found.isEmpty()) {
             wanted.body.removeIf(one -> !one.isBlock() && inheritsIt(meant, parent, wanted, one));
@@ -93,10 +93,11 @@ public final class AdviceEditor {
                 .findFirst();
     }
 
-    private static Optional<String> attributes(MeantBlocks meant, Statement parent, Statement block, Statement wanted) {
+    private static Optional<String> attributes(
+            AdviceTargets meant, Statement parent, Statement block, Statement wanted) {
         List<Statement> missing = new ArrayList<>();
         for (Statement attribute : wanted.body) {
-            if (attribute.isBlock() || MeantBlocks.isKey(wanted, attribute)) {
+            if (attribute.isBlock() || AdviceTargets.isKey(wanted, attribute)) {
                 continue;
             }
             Statement own = block.attribute(attribute.name).orElse(null);
@@ -133,7 +134,7 @@ public final class AdviceEditor {
      *
      * @throws NotEditableException if it gives another: a new line would cut the job off from that variable
      */
-    private static boolean inheritsIt(MeantBlocks meant, Statement parent, Statement wanted, Statement attribute) {
+    private static boolean inheritsIt(AdviceTargets meant, Statement parent, Statement wanted, Statement attribute) {
         if (!INHERITED.contains(wanted.name)) {
             return false;
         }
@@ -141,7 +142,7 @@ public final class AdviceEditor {
                 .skip(1)
                 .flatMap(around -> around.named(wanted.name).stream())
                 .toList();
-        outer.forEach(MeantBlocks::requireWrittenOut);
+        outer.forEach(AdviceTargets::requireWrittenOut);
         Optional<Statement> computed = outer.stream()
                 .flatMap(block -> block.attribute(attribute.name).stream())
                 .findFirst()

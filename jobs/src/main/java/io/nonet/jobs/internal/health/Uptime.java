@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>As in a Nomad deployment, tasks must run and checks must pass for {@code min_healthy_time} without a break. That also holds where Nomad
  * has no deployment. Since that time may be shorter than the life of a crashing task, tasks must also run for {@link #SHORTEST_RUN}, and
- * outlive their earlier crashes. In a test, {@link EarlyEnds} takes the place of that shortest run, and Nomad's own verdict counts.
+ * outlive their earlier crashes. In a test, {@link EarlyExitCheck} takes the place of that shortest run, and Nomad's own verdict counts.
  */
 public final class Uptime {
     /** Nomad's default {@code min_healthy_time}, and 2 s for a client to report a crash at its end. */
@@ -81,12 +81,12 @@ public final class Uptime {
     /** For a wait of the library. */
     public static Uptime forWait(JobModel job, Cluster cluster) {
         return new Uptime(
-                job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, EarlyEnds.canWatch(cluster));
+                job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, EarlyExitCheck.canWatch(cluster));
     }
 
     /** Takes Nomad's word for the checks of an allocation that it has marked as healthy, unless a task has restarted. */
     public static Uptime forAssertion(JobModel job, Cluster cluster) {
-        return new Uptime(job, cluster.timeline(), SHORTEST_RUN, Duration.ZERO, EarlyEnds.canWatch(cluster));
+        return new Uptime(job, cluster.timeline(), SHORTEST_RUN, Duration.ZERO, EarlyExitCheck.canWatch(cluster));
     }
 
     /** The same where the cluster is under test and not the job, so that a short {@code min_healthy_time} is enough. */

@@ -7,7 +7,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.Withheld;
+import io.nonet.topology.internal.WithheldSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,7 +112,7 @@ public final class ClientProperties {
                                     .filter(property -> isMasked(topology, property))
                                     .isPresent())
                     .filter(rule -> Constraint.propertyIn(rule.left()).isPresent()
-                            && !Constraint.of(rule).holds(Optional.of(Withheld.MASK)))
+                            && !Constraint.of(rule).holds(Optional.of(WithheldSettings.MASK)))
                     .forEach(rule ->
                             editor.at(rule.origin()).put("Operand", "is_set").put("RTarget", ""));
             rules.spreads().forEach(spread -> redirected(spread.attribute(), topology)
@@ -126,7 +126,7 @@ public final class ClientProperties {
         List<String> values = topology.nomadClients().stream()
                 .flatMap(client -> Stream.ofNullable(client.client().meta().get(property.replaceFirst("^meta\\.", ""))))
                 .toList();
-        return !values.isEmpty() && values.stream().allMatch(value -> value.startsWith(Withheld.MASK));
+        return !values.isEmpty() && values.stream().allMatch(value -> value.startsWith(WithheldSettings.MASK));
     }
 
     private static Optional<String> redirected(String target, Topology topology) {

@@ -15,7 +15,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentSettings;
 import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.topology.internal.Withheld;
+import io.nonet.topology.internal.WithheldSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,7 @@ public final class ClientOffer {
         }
         String key = keyOf(property);
         Optional<String> value = settings.text(key).or(() -> ClientProperties.usual(property));
-        if (value.filter(text -> text.startsWith(Withheld.MASK)).isPresent()) {
+        if (value.filter(text -> text.startsWith(WithheldSettings.MASK)).isPresent()) {
             // A running cluster no longer has the stated value.
             Optional<String> stated = Optional.ofNullable(
                     topology.like().orElseThrow().withheld(client).get(key));

@@ -54,7 +54,7 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
     /** A command of one line that prints the job of a template, with a placeholder for each value. */
     public static String advice(
             TemplateLanguage language, String file, String template, Map<String, String> environment) {
-        ObjectNode gaps = Gaps.of(language, template);
+        ObjectNode gaps = MissingVariables.of(language, template);
         return switch (language) {
             case GO -> "gomplate --file " + quoted(file);
             case PACK -> pack(template, gaps, List.of()).inOneLine(file);
@@ -95,7 +95,7 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
 
     /** Runs the checks of {@link #levantCheck} first, if any are given. */
     public static Recipe levant(String template, ObjectNode gaps, List<String> files, List<String> checks) {
-        ObjectNode environment = Gaps.ofEnvironment(template);
+        ObjectNode environment = MissingVariables.ofEnvironment(template);
         List<String> lines = new ArrayList<>(List.of("placeholders=" + quoted(gaps.toString())));
         environment
                 .properties()

@@ -138,7 +138,7 @@ public final class StandIns {
         group.tasks().stream().filter(StandIns::namesAProgram).forEach(task -> {
             replaced.add(task.origin().pointer());
             if (task.settings().get().hasEmptyImage()) {
-                words.add(MadeUp.image(task));
+                words.add(PlaceholderTexts.image(task));
             }
             chooseDriver(task, what -> words.add("task " + task.name() + ": " + what));
         });

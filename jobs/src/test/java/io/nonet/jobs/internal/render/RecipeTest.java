@@ -11,7 +11,7 @@ class RecipeTest {
     @ParameterizedTest
     @CsvSource({"'image = \"${IMAGE}\"', true", "count = 1, false"})
     void aCommandShowsWhetherItHasPlaceholders(String template, boolean has) {
-        ObjectNode gaps = Gaps.of(TemplateLanguage.ENVSUBST, template);
+        ObjectNode gaps = MissingVariables.of(TemplateLanguage.ENVSUBST, template);
 
         assertThat(List.of(
                         Recipe.envsubst(template, gaps, List.of()),

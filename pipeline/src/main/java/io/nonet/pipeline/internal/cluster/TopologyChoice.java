@@ -37,7 +37,7 @@ import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.internal.Allowed;
+import io.nonet.topology.internal.AllowList;
 import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -191,7 +191,7 @@ public final class TopologyChoice {
         if (offline && !running.offline()) {
             throw OFFLINE.wrong("cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
         }
-        List<String> lacking = offline ? List.of() : Allowed.lacking(allowed(), running.allow());
+        List<String> lacking = offline ? List.of() : AllowList.lacking(allowed(), running.allow());
         if (!lacking.isEmpty()) {
             throw ALLOW.wrong("cluster " + running.name() + " does not allow that; launch one with ./nonet up --allow "
                     + String.join(" --allow ", lacking));
@@ -200,7 +200,7 @@ public final class TopologyChoice {
 
     private List<String> allowed() {
         try {
-            return Allowed.of(settings.texts(ALLOW));
+            return AllowList.of(settings.texts(ALLOW));
         } catch (TopologyException e) {
             throw ALLOW.wrong("expected " + e.expected() + ", found " + e.found());
         }

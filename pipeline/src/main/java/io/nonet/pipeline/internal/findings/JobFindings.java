@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.findings;
 
 import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.junit.Story;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -67,7 +67,7 @@ record JobFindings(
                 .flatMap(run -> run.obstacles().all().stream())
                 .flatMap(obstacle -> obstacle.neededNomad().stream())
                 .findFirst()
-                .map(version -> "It needs another Nomad. " + MadeUp.versionChoice(version) + ".")
+                .map(version -> "It needs another Nomad. " + PlaceholderTexts.versionChoice(version) + ".")
                 .orElse("Fix what was accepted, or exclude the file, with a reason.");
     }
 

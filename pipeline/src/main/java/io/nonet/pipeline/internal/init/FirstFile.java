@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.Program;
 import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.repository.Accepted;
@@ -241,7 +241,8 @@ public final class FirstFile {
                                 files.stream()
                                         .filter(file -> file.neededVersion().isPresent())
                                         .count(),
-                                "job") + " need another Nomad, and were not checked. " + MadeUp.versionChoice(version)
+                                "job") + " need another Nomad, and were not checked. "
+                        + PlaceholderTexts.versionChoice(version)
                         + "."));
         if (unrendered > 0) {
             lines.add("  Not rendered: " + Phrases.count(unrendered, "template")

@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.init;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.jobs.internal.render.Gaps;
+import io.nonet.jobs.internal.render.MissingVariables;
 import io.nonet.jobs.internal.render.Program;
 import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.render.TemplateLanguage;
@@ -81,7 +81,7 @@ final class Templates {
         templates.forEach(template -> parts.addAll(named(Sources.text(template), sources.above(template))));
         Stream<Path> included = language == TemplateLanguage.JINJA ? parts.stream() : Stream.empty();
         String text = text(Stream.concat(templates.stream(), included).toList());
-        ObjectNode gaps = Gaps.of(language, text);
+        ObjectNode gaps = MissingVariables.of(language, text);
         List<String> reads = new ArrayList<>(patterns(parts));
         Optional<Recipe> recipe =
                 switch (language) {
@@ -158,7 +158,8 @@ final class Templates {
         // A value is a template, too.
         Deque<String> open = new ArrayDeque<>(names(gaps));
         while (!open.isEmpty()) {
-            for (Map.Entry<String, JsonNode> gap : Gaps.of(TemplateLanguage.JINJA, known.getOrDefault(open.pop(), ""))
+            for (Map.Entry<String, JsonNode> gap : MissingVariables.of(
+                            TemplateLanguage.JINJA, known.getOrDefault(open.pop(), ""))
                     .properties()) {
                 if (gaps.putIfAbsent(gap.getKey(), gap.getValue()) == null) {
                     open.push(gap.getKey());

@@ -14,8 +14,8 @@ import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.run.Shapes;
 import io.nonet.trial.internal.run.Shares;
+import io.nonet.trial.internal.run.SmallestTopology;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +88,7 @@ public final class JobQueue {
         List<FittedJob> open =
                 jobs.stream().filter(job -> job.job().cluster().mayShrink()).toList();
         List<Topology> common = CommonClusters.of(open.stream()
-                .map(job -> Shapes.smallest(
+                .map(job -> SmallestTopology.smallest(
                         job.cluster().topology(),
                         job.parsed().jobs().stream().map(AdaptedJob::spec).toList(),
                         List.of()))

@@ -11,8 +11,8 @@ import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.run.Shapes;
 import io.nonet.trial.internal.run.Shares;
+import io.nonet.trial.internal.run.SmallestTopology;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ record TrialLayout(
         boolean shrinks = choice.mayShrink() && request.check().isEmpty();
         return new TrialLayout(
                 divided,
-                share -> shrinks ? Shapes.smallest(topology, ofAllVersions, share) : topology,
+                share -> shrinks ? SmallestTopology.smallest(topology, ofAllVersions, share) : topology,
                 divided.size() == 1
                         ? LaunchOrder.NONE
                         : LaunchOrder.of(

@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.read;
 import io.nonet.jobs.internal.mistakes.References;
 import io.nonet.jobs.internal.mistakes.Typos;
 import io.nonet.jobs.internal.outline.HclOutline;
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.GivenValues;
@@ -38,10 +38,14 @@ record Inputs(List<String> asked, List<String> lacking) {
                 madeUp(
                         job,
                         HclOutline.variables(job.file().hcl()).stream()
-                                .map(MadeUp::variable)
+                                .map(PlaceholderTexts::variable)
                                 .toList()),
                 madeUp(job, withNothing.missingData()),
-                madeUp(job, job.model().tasks().stream().map(MadeUp::image).toList()),
+                madeUp(
+                        job,
+                        job.model().tasks().stream()
+                                .map(PlaceholderTexts::image)
+                                .toList()),
                 madeUp(job, new JobSecrets(job.spec(), Map.of()).missing()),
                 new Inputs(
                         List.copyOf(ports.keySet()),

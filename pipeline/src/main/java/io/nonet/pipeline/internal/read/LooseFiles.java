@@ -19,7 +19,7 @@ import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.scenarios.workload.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
-import io.nonet.trial.internal.run.SoundJob;
+import io.nonet.trial.internal.run.KnownGoodJob;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +123,7 @@ public final class LooseFiles implements JobList {
             return new ReadJob(
                     entry,
                     new RequestReader(host, frontend)
-                            .of(settings, List.of(SoundJob.anyFor(cluster.base())))
+                            .of(settings, List.of(KnownGoodJob.anyFor(cluster.base())))
                             .build(),
                     cluster,
                     List.of());

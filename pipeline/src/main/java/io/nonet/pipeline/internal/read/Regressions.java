@@ -9,7 +9,7 @@ import io.nonet.jobs.internal.settings.Setting.Given;
 import io.nonet.jobs.internal.settings.Setting.Source;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.jobs.internal.settings.WrongSettingException;
-import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
@@ -57,7 +57,7 @@ public final class Regressions {
     private record Version(boolean isHcl1, List<Inputs> inputs, List<String> unsetPorts) {
         Version(AdaptedJob job) {
             this(
-                    job.substitutes().madeUp().contains(MadeUp.HCL1),
+                    job.substitutes().madeUp().contains(PlaceholderTexts.HCL1),
                     Inputs.of(job),
                     References.withoutValue(job.substitutes().notChecked()));
         }
@@ -105,7 +105,7 @@ public final class Regressions {
         Optional<Version> old = oldText.isEmpty() ? Optional.empty() : before(path);
         if (now.isHcl1()
                 && old.map(one -> !one.isHcl1()).orElseGet(() -> oldText.isEmpty() && !changes.baseUsesHcl1())) {
-            found.add("it needs " + MadeUp.HCL1 + ". Run nomad job validate to see why");
+            found.add("it needs " + PlaceholderTexts.HCL1 + ". Run nomad job validate to see why");
         }
         List<Inputs> former = old.map(Version::inputs).orElse(List.of());
         List<String> given = former.isEmpty() ? List.of() : givenByTerraform(path);
@@ -129,7 +129,7 @@ public final class Regressions {
     private List<String> givenByTerraform(Path path) {
         return changed.terraform().resources(path).stream()
                 .map(resource -> resource.variables().keySet().stream()
-                        .map(MadeUp::variable)
+                        .map(PlaceholderTexts::variable)
                         .toList())
                 .reduce((some, others) -> some.stream().filter(others::contains).toList())
                 .orElse(List.of());
@@ -144,7 +144,7 @@ public final class Regressions {
                 FileScope.of(changes.former(path), repository.host().folder());
         List<String> found = new ArrayList<>();
         for (String named : ReadFiles.of(job.file().hcl())) {
-            if (job.substitutes().madeUp().contains(GivenValues.hide(job.file(), MadeUp.file(named)))) {
+            if (job.substitutes().madeUp().contains(GivenValues.hide(job.file(), PlaceholderTexts.file(named)))) {
                 boolean wasThere =
                         formerScope.bindings(named).stream().anyMatch(one -> changes.has(one) || Files.exists(one));
                 if (wasThere

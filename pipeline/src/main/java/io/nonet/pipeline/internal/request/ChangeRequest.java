@@ -7,7 +7,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentChange;
-import io.nonet.topology.internal.Remarks;
+import io.nonet.topology.internal.FolderMessages;
 import io.nonet.trial.internal.change.PlannedChange;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +67,7 @@ public record ChangeRequest(Path folder, Settings settings) {
         try {
             next = folders.isEmpty() ? today : choice.like(folder.resolve(folders.get(0)), folders.get(0));
         } catch (TopologyException e) {
-            if (!e.expected().equals(Remarks.VALID_FILES)) {
+            if (!e.expected().equals(FolderMessages.VALID_FILES)) {
                 throw e;
             }
             return new PlannedChange(

@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.terraform;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.nonet.jobs.internal.render.Gaps;
+import io.nonet.jobs.internal.render.MissingVariables;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.topology.internal.HclText;
@@ -93,7 +93,7 @@ public final class ModuleExcerpt {
                                         "$1\\${local.nonet_root}/")
                         + "locals {\nnonet_folder = " + literal(folders().get(0)) + "\nnonet_root = " + literal(root)
                         + "\nnonet_guesses = "
-                        + escaped(Gaps.of(TemplateLanguage.TERRAFORM, Sources.text(template))) + "\n}\n"
+                        + escaped(MissingVariables.of(TemplateLanguage.TERRAFORM, Sources.text(template))) + "\n}\n"
                         + "variable \"placeholders\" {\ntype = any\ndefault = {}\n}\n");
         Files.writeString(
                 target.resolve("job"),

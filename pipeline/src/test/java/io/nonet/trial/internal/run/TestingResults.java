@@ -27,6 +27,10 @@ public final class TestingResults {
     /** That of a trial which ended before it got to these disturbances. */
     public static TrialResult endedBefore(List<Disturbance> rest, JobTried... results) {
         return Results.of(
-                List.of(results), List.of(), new Agenda(rest, List.of()).notDone(), List.of(), Substitutes.NONE);
+                List.of(results),
+                List.of(),
+                new DisturbanceQueue(rest, List.of()).notDone(),
+                List.of(),
+                Substitutes.NONE);
     }
 }

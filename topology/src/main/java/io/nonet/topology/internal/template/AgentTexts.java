@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.AgentText.Use;
+import io.nonet.topology.internal.FolderMessages;
 import io.nonet.topology.internal.MissingValue;
-import io.nonet.topology.internal.Remarks;
 import io.nonet.topology.internal.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,13 +35,13 @@ public final class AgentTexts {
 
     private final Folder folder;
     private final GivenValues given;
-    private final Remarks remarks;
+    private final FolderMessages remarks;
     private final TerraformCalls terraform;
     private final ShellWords words = new ShellWords();
     private final Map<String, JsonNode> valuesNear = new HashMap<>();
-    private final List<Edit> edits = new ArrayList<>();
+    private final List<UnsupportedEdit> edits = new ArrayList<>();
 
-    private AgentTexts(Folder folder, GivenValues given, Remarks remarks) {
+    private AgentTexts(Folder folder, GivenValues given, FolderMessages remarks) {
         this.folder = folder;
         this.given = given;
         this.remarks = remarks;
@@ -67,7 +67,7 @@ public final class AgentTexts {
      * @param files by their paths below the folder. Of one that is not {@linkplain #isWorthReading worth reading}, a checksum will do
      * @param values each is {@code [KIND:]NAME=VALUE}
      */
-    public static List<AgentText> in(Map<String, String> files, List<String> values, Remarks remarks) {
+    public static List<AgentText> in(Map<String, String> files, List<String> values, FolderMessages remarks) {
         Map<String, String> real = new HashMap<>(files);
         // A repository's own files come before its samples.
         if (files.entrySet().stream()
@@ -125,7 +125,7 @@ public final class AgentTexts {
             texts.add(text.with(
                     words.fill(text.lines(), new Scope(given.of(List.of()), (name, any) -> Optional.empty()))));
         }
-        Edit.refuseThoseOfAgents(edits, texts, remarks);
+        UnsupportedEdit.refuseThoseOfAgents(edits, texts, remarks);
         return texts;
     }
 

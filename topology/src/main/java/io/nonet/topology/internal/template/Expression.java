@@ -192,10 +192,10 @@ final class Expression {
 
     private JsonNode apply(String sign, JsonNode left, JsonNode right) {
         if (sign.equals("in")) {
-            return checked(Python.contains(right, left), List.of(left, right));
+            return checked(PythonSemantics.contains(right, left), List.of(left, right));
         }
         return checked(
-                isJinja ? Python.apply(sign, left, right) : TerraformValues.apply(sign, left, right),
+                isJinja ? PythonSemantics.apply(sign, left, right) : TerraformValues.apply(sign, left, right),
                 List.of(left, right));
     }
 

@@ -3,8 +3,8 @@ package io.nonet.topology.internal.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
+import io.nonet.topology.internal.FolderMessages;
 import io.nonet.topology.internal.MissingValue;
-import io.nonet.topology.internal.Remarks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,8 +25,8 @@ final class HostFiles {
     /** By their paths on the host. A second one that may be there has a line feed and its source after that. */
     private final Map<String, AgentText> files = new TreeMap<>();
 
-    private final List<Edit> unfollowed = new ArrayList<>();
-    private final List<Consumer<Remarks>> remarks = new ArrayList<>();
+    private final List<UnsupportedEdit> unfollowed = new ArrayList<>();
+    private final List<Consumer<FolderMessages>> remarks = new ArrayList<>();
 
     /**
      * A task in one round of its loop.
@@ -71,7 +71,7 @@ final class HostFiles {
     }
 
     void refuse(String place, String why) {
-        remarks.add(all -> all.refuse(Remarks.Obstacle.UNFOLLOWED, place + ": " + why));
+        remarks.add(all -> all.refuse(FolderMessages.Obstacle.UNFOLLOWED, place + ": " + why));
     }
 
     void ask(String variable, String place) {
@@ -79,9 +79,9 @@ final class HostFiles {
     }
 
     /** @param texts all that this host gets, which tell where its agents' files lie */
-    void tell(Remarks all, List<AgentText> texts) {
+    void tell(FolderMessages all, List<AgentText> texts) {
         remarks.forEach(remark -> remark.accept(all));
-        Edit.refuseThoseOfAgents(unfollowed, texts, all);
+        UnsupportedEdit.refuseThoseOfAgents(unfollowed, texts, all);
     }
 
     /** Whether it edits a file of an agent that it has not installed, perhaps because another playbook has. */
@@ -104,7 +104,7 @@ final class HostFiles {
         if (task.module().equals("file")) {
             if (step.text("state").equals("absent")) {
                 remove(path, step.conditions);
-            } else if (step.text("state").matches("link|hard") && Edit.isOfSettings(path)) {
+            } else if (step.text("state").matches("link|hard") && UnsupportedEdit.isOfSettings(path)) {
                 skip(step, path);
             }
             return;
@@ -121,9 +121,9 @@ final class HostFiles {
                 || step.isOn("remote_src")) {
             skip(step, path);
         } else if (task.module().matches("template|copy")
-                && (Edit.isOfSettings(path) || isAgents(step, source, path))) {
+                && (UnsupportedEdit.isOfSettings(path) || isAgents(step, source, path))) {
             install(step, source, path);
-        } else if (Edit.isOfSettings(path) || files.containsKey(path)) {
+        } else if (UnsupportedEdit.isOfSettings(path) || files.containsKey(path)) {
             edit(step, path);
         }
     }
@@ -145,7 +145,7 @@ final class HostFiles {
     }
 
     private void skip(Step step, String path) {
-        unfollowed.add(new Edit(folder.place(step.file, step.task.entry()), step.task.module(), path));
+        unfollowed.add(new UnsupportedEdit(folder.place(step.file, step.task.entry()), step.task.module(), path));
     }
 
     private void command(Step step) {
@@ -181,7 +181,7 @@ final class HostFiles {
             List<String> all = source.isEmpty() ? List.of() : folder.below(from, ".*");
             if (!all.isEmpty()) {
                 all.stream()
-                        .filter(Edit::isOfSettings)
+                        .filter(UnsupportedEdit::isOfSettings)
                         .forEach(file -> install(step, "/" + file, target + own + file.substring(from.length())));
                 return true;
             }
@@ -200,7 +200,7 @@ final class HostFiles {
             if (MissingValue.isIn(source) && !MissingValue.namesIn(source).contains("")) {
                 String place = folder.place(step.file, step.task.entry());
                 MissingValue.namesIn(source)
-                        .forEach(name -> unfollowed.add(new Edit(place, MissingValue.of(name), path)));
+                        .forEach(name -> unfollowed.add(new UnsupportedEdit(place, MissingValue.of(name), path)));
             } else {
                 skip(step, path);
             }

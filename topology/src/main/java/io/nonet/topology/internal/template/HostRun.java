@@ -372,7 +372,7 @@ final class HostRun {
     private static JsonNode truthOf(String code, Scope scope) {
         String bare = code.strip().replaceFirst("(?s)^\\{\\{(.*)}}$", "$1").strip();
         JsonNode value = Expression.condition(bare, Language.ANSIBLE, scope);
-        return Python.isText(value) && value.asText().matches("(?i)false|no")
+        return PythonSemantics.isText(value) && value.asText().matches("(?i)false|no")
                 ? Values.text(MissingValue.of(bare.matches("\\w++") ? bare : ""))
                 : value;
     }

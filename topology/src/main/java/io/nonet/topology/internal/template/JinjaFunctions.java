@@ -1,7 +1,7 @@
 package io.nonet.topology.internal.template;
 
-import static io.nonet.topology.internal.template.Python.isText;
-import static io.nonet.topology.internal.template.Python.str;
+import static io.nonet.topology.internal.template.PythonSemantics.isText;
+import static io.nonet.topology.internal.template.PythonSemantics.str;
 import static io.nonet.topology.internal.template.Values.isExact;
 import static io.nonet.topology.internal.template.Values.isUndefined;
 import static io.nonet.topology.internal.template.Values.isUnknown;
@@ -100,10 +100,10 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     private @Nullable JsonNode json(String filter) {
         if (filter.equals("to_nice_json")) {
             return blanks("indent")
-                    .map(indent -> text(Python.json(value, true, indent)))
+                    .map(indent -> text(PythonSemantics.json(value, true, indent)))
                     .orElse(null);
         }
-        String json = Python.json(value, filter.equals("tojson"), "");
+        String json = PythonSemantics.json(value, filter.equals("tojson"), "");
         // Jinja's own filter gives markup, which only prints like a text.
         return filter.equals("tojson") ? new Values.Loose(Values.escaped(json, OF_HTML)) : text(json);
     }
@@ -195,12 +195,13 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
             case "sort/0" ->
                 areAlike
                         ? list(items.stream()
-                                .sorted((one, other) -> Python.order(one, other).orElseThrow())
+                                .sorted((one, other) ->
+                                        PythonSemantics.order(one, other).orElseThrow())
                                 .toList())
                         : null;
             case "join/0", "join/1" ->
                 text(items.stream()
-                        .map(Python::str)
+                        .map(PythonSemantics::str)
                         .collect(Collectors.joining(arguments.isEmpty() ? "" : str(argument(0)))));
             case "string/0" -> text(str(value));
             case "replace/2" -> replaced(str(value));
@@ -260,7 +261,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                     case "none/0" -> truth(value.isNull());
                     case "true/0", "false/0" -> truth(value.equals(truth(name.equals("true"))));
                     case "sameas/1" -> argument(0).isBoolean() ? truth(value.equals(argument(0))) : null;
-                    case "eq/1", "equalto/1" -> Python.apply("==", value, argument(0));
+                    case "eq/1", "equalto/1" -> PythonSemantics.apply("==", value, argument(0));
                     case "string/0" -> truth(value.isTextual());
                     case "boolean/0" -> truth(value.isBoolean());
                     case "number/0" -> truth(value.isNumber() || value.isBoolean());
@@ -286,7 +287,8 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                     .mapToInt(Integer::parseInt)
                     .toArray());
         }
-        return Python.apply(sign, Values.number(Arrays.compare(versions.get(0), versions.get(1))), Values.number(0));
+        return PythonSemantics.apply(
+                sign, Values.number(Arrays.compare(versions.get(0), versions.get(1))), Values.number(0));
     }
 
     JsonNode method(String name) {
@@ -308,7 +310,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         if (!isExact(value)
                 || !isText(value)
                 || !areArgumentsExact()
-                || !arguments.stream().allMatch(Python::isText)) {
+                || !arguments.stream().allMatch(PythonSemantics::isText)) {
             return orUnknown(null);
         }
         return orUnknown(

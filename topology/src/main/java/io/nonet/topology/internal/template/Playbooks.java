@@ -5,9 +5,9 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.AgentText.Use;
+import io.nonet.topology.internal.FolderMessages;
+import io.nonet.topology.internal.FolderMessages.Obstacle;
 import io.nonet.topology.internal.MissingValue;
-import io.nonet.topology.internal.Remarks;
-import io.nonet.topology.internal.Remarks.Obstacle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,10 +40,10 @@ final class Playbooks {
 
     private final Folder folder;
     private final GivenValues given;
-    private final Remarks remarks;
+    private final FolderMessages remarks;
     private final List<String> playbooks;
 
-    Playbooks(Folder folder, GivenValues given, Remarks remarks) {
+    Playbooks(Folder folder, GivenValues given, FolderMessages remarks) {
         this.folder = folder;
         this.given = given;
         this.remarks = remarks;

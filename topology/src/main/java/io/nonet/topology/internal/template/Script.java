@@ -47,13 +47,13 @@ final class Script {
     private final Scope scope;
     private final ShellWords words;
     private final String file;
-    private final List<Edit> edits;
+    private final List<UnsupportedEdit> edits;
     private final ShellConditions conditions;
     private final List<Written> files = new ArrayList<>();
     private final Map<String, Written> ofMachine = new HashMap<>();
     private int machine;
 
-    private Script(String file, List<Line> lines, Scope scope, ShellWords words, List<Edit> edits) {
+    private Script(String file, List<Line> lines, Scope scope, ShellWords words, List<UnsupportedEdit> edits) {
         this.file = file;
         this.edits = edits;
         this.lines = lines;
@@ -67,7 +67,8 @@ final class Script {
      *
      * @param edits gets what else the script writes
      */
-    static List<Written> files(String file, List<Line> lines, Scope scope, ShellWords words, List<Edit> edits) {
+    static List<Written> files(
+            String file, List<Line> lines, Scope scope, ShellWords words, List<UnsupportedEdit> edits) {
         Script script = new Script(file, lines, scope, words, edits);
         for (int at = 0; at < lines.size() && scope.allows(1); at++) {
             at = script.read(at);
@@ -129,14 +130,14 @@ final class Script {
             IntStream.range(1, all.size())
                     .filter(i -> all.get(i - 1).matches("(path|dest):?"))
                     .limit(1)
-                    .forEach(i -> edits.add(new Edit(place, module.group(1), all.get(i))));
+                    .forEach(i -> edits.add(new UnsupportedEdit(place, module.group(1), all.get(i))));
             return first;
         }
         boolean onlyFillsIn = words.learn(command, text -> ShellWords.expand(text, scope));
         while (tool.find()) {
             if (!tool.group(1).equals("sed") || !onlyFillsIn) {
                 ShellEdits.targets(ShellWords.expand(command, scope))
-                        .forEach(target -> edits.add(new Edit(place, tool.group(1), target)));
+                        .forEach(target -> edits.add(new UnsupportedEdit(place, tool.group(1), target)));
             }
         }
         return last;
@@ -206,7 +207,7 @@ final class Script {
         if (appends
                 && !conditions.isSkipped()
                 && MissingValue.isAllOf(Line.join(filled).strip())) {
-            edits.add(new Edit(
+            edits.add(new UnsupportedEdit(
                     file + ":" + lines.get(first).number(), Line.join(filled).strip(), path));
         } else if (!conditions.isSkipped()) {
             write(path, appends, filled);

@@ -84,7 +84,7 @@ final class ShellConditions {
             return test.group(1).equals("-z") ? Values.not(word(test.group(2))) : word(test.group(2));
         }
         if (test.matches()) {
-            return Python.apply(
+            return PythonSemantics.apply(
                     test.group(4).matches("!=|-ne") ? "!=" : "==", word(test.group(3)), word(test.group(5)));
         }
         if (word(code).asText().matches("true|false")) {

@@ -30,7 +30,7 @@ final class ShellEdits {
             Matcher copier = COPIER.matcher(command);
             if (editor.find()) {
                 words(command.substring(editor.end())).stream()
-                        .filter(word -> !word.contains("://") && Edit.isOfSettings(word))
+                        .filter(word -> !word.contains("://") && UnsupportedEdit.isOfSettings(word))
                         .forEach(targets::add);
             } else if (copier.find()) {
                 List<String> words = words(command.substring(copier.end()).replaceFirst("[;|].*", ""));

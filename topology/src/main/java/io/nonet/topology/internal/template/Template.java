@@ -145,7 +145,9 @@ final class Template {
             return Values.unknown();
         }
         if (value.isNumber()) {
-            return code.matches("\\w++") && !code.matches("\\d++") ? value : new Values.Loose(Python.str(value));
+            return code.matches("\\w++") && !code.matches("\\d++")
+                    ? value
+                    : new Values.Loose(PythonSemantics.str(value));
         }
         if (!value.isTextual() || code.matches("(?s).*\\|\\s*+(string|to_json|to_nice_json)")) {
             return value;
@@ -215,7 +217,7 @@ final class Template {
         } else if (tag.kind() == Kind.NAME || value.isTextual() || (value.isNull() && language == Language.ANSIBLE)) {
             text = print(value);
         } else {
-            text = Python.str(value);
+            text = PythonSemantics.str(value);
         }
         output.value(scope.allows(text.length() / 100) ? text : MissingValue.of(""), tag, conditions);
     }

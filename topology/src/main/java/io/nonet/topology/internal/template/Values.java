@@ -95,7 +95,7 @@ final class Values {
         return Optional.of(value.isContainerNode() ? !value.isEmpty() : value.asBoolean() || value.asDouble() != 0);
     }
 
-    /** For paths, names and a shell. {@link Python#str} and {@link TerraformValues#print} are those of templates. */
+    /** For paths, names and a shell. {@link PythonSemantics#str} and {@link TerraformValues#print} are those of templates. */
     static String print(JsonNode value) {
         if (value.isNull()) {
             return "";

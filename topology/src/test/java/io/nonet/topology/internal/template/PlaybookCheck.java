@@ -2,7 +2,7 @@ package io.nonet.topology.internal.template;
 
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
-import io.nonet.topology.internal.Remarks;
+import io.nonet.topology.internal.FolderMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class PlaybookCheck {
 
             Oracle.ansible(folder, inventory);
 
-            compare(folder, AgentTexts.in(files, List.of("playbook=site.yml"), new Remarks()));
+            compare(folder, AgentTexts.in(files, List.of("playbook=site.yml"), new FolderMessages()));
         }
         oracle.assertAgreement("Playbooks", cases, 70);
     }

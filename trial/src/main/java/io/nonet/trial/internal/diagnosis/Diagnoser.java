@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Makes the {@link Diagnosis} of any results, also of those of a trial that still runs:
  *
  * <pre>
- * results ─▶ {@link StandingAdvice} ─▶ {@link ResultParts}, {@link DataRisks} ─▶ occurrences ─▶ those that are alike ─▶ problems
+ * results ─▶ {@link AdviceFilter} ─▶ {@link ResultParts}, {@link DataRisks} ─▶ occurrences ─▶ those that are alike ─▶ problems
  * </pre>
  */
 public final class Diagnoser {
@@ -44,7 +44,7 @@ public final class Diagnoser {
         return new TrialResult(
                 result.verdict(),
                 result.reason(),
-                StandingAdvice.in(result.disturbances()),
+                AdviceFilter.in(result.disturbances()),
                 result.warnings(),
                 result.substitutes(),
                 result.otherFindings(),
@@ -62,7 +62,7 @@ public final class Diagnoser {
      * @param counts whether a failure is one to tell; one that the user has accepted is not
      */
     public static Diagnosis of(List<JobTried> tried, List<Problem> ready, BiPredicate<JobTried, Finding> counts) {
-        List<JobTried> standing = StandingAdvice.in(tried);
+        List<JobTried> standing = AdviceFilter.in(tried);
         List<Occurrence> all = new ArrayList<>(DataRisks.in(standing));
         standing.forEach(result -> all.addAll(ResultParts.of(result, failure -> counts.test(result, failure))));
         all.sort(Occurrence.WORST_FIRST);

@@ -41,7 +41,7 @@ final class BrokenDeployment {
     private final TrialJob job;
     private final Group group;
     private final Defect defect;
-    private final Breakage breakage;
+    private final DefectInjection breakage;
     private final JobSpec good;
     private final Set<String> old;
     private final Canaries canaries;
@@ -59,7 +59,7 @@ final class BrokenDeployment {
         this.job = context.jobs.of(group);
         this.group = group;
         this.defect = defect;
-        this.breakage = new Breakage(context, job, group, defect);
+        this.breakage = new DefectInjection(context, job, group, defect);
         this.good = JobUpdate.asItRuns(job);
         this.old = job.running.running().stream()
                 .filter(group::has)

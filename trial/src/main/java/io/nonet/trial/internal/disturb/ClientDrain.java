@@ -78,7 +78,7 @@ final class ClientDrain {
         try {
             circumstances.accept(this::begin);
             if (awaitEnd()) {
-                context.recovery.awaitElsewhere(Away.of(client), TrialJob::unplaced);
+                context.recovery.awaitElsewhere(AbsentClients.of(client), TrialJob::unplaced);
             }
             context.faults.hold();
         } finally {
@@ -115,7 +115,7 @@ final class ClientDrain {
                             deadline.plus(Polling.SOON),
                             Waits.that(() -> left().isEmpty())));
             if (awaitEnd()) {
-                context.recovery.awaitElsewhere(Away.of(client), TrialJob::unplaced);
+                context.recovery.awaitElsewhere(AbsentClients.of(client), TrialJob::unplaced);
             }
         });
         DrainedItself seen = new DrainedItself(client.name(), isIneligible());

@@ -21,7 +21,8 @@ final class ClientFaults {
     private ClientFaults() {}
 
     /** Injects a fault on the client that runs most of the jobs, and keeps it until they run elsewhere. */
-    static void untilReplaced(RoundContext context, Function<NodeSpec, Fault> fault, Consumer<Away> onceReplaced) {
+    static void untilReplaced(
+            RoundContext context, Function<NodeSpec, Fault> fault, Consumer<AbsentClients> onceReplaced) {
         NodeSpec client = context.victims.pickClient(any -> true);
         Fault chosen = fault.apply(client);
         if (context.victims.runsNeededVault(client.name()) && !(chosen instanceof ProcessFault)) {
@@ -30,7 +31,7 @@ final class ClientFaults {
                             + " also runs the only Vault server, without which no replacement starts. Try this with --layout nine.");
         }
         LeaderFaults.moveNomadsLeaderFrom(context, client);
-        Away away = Away.of(client);
+        AbsentClients away = AbsentClients.of(client);
         awaitHeartbeats(context, away);
         context.faults.withFault(chosen, () -> {
             awaitReplaced(context, away);
@@ -42,7 +43,7 @@ final class ClientFaults {
      * A leader that has never heard from a client waits minutes for it. Any heartbeat since the trial began will do, unless the user has a
      * limit for outages: that must hold for the longest, which begins just after a heartbeat.
      */
-    static void awaitHeartbeats(RoundContext context, Away away) {
+    static void awaitHeartbeats(RoundContext context, AbsentClients away) {
         Duration limit = context.jobs.timers.servers().heartbeatInterval().plus(Polling.SOON);
         context.story.await("wait for a heartbeat of " + away.name(), limit, () -> {
             Heartbeats heartbeats = context.limits.maxOutage().isPresent() && !context.jobs.areBatchJobs()
@@ -52,12 +53,12 @@ final class ClientFaults {
         });
     }
 
-    static void awaitReplaced(RoundContext context, Away away) {
+    static void awaitReplaced(RoundContext context, AbsentClients away) {
         awaitGivenUp(context, away);
         context.recovery.awaitElsewhere(away, TrialJob::notReplaced);
     }
 
-    static void awaitGivenUp(RoundContext context, Away away) {
+    static void awaitGivenUp(RoundContext context, AbsentClients away) {
         context.waits.forCluster(
                 "Nomad gives up " + away.name(),
                 context.jobs.timers.recovery(),

@@ -46,7 +46,7 @@ final class DisconnectedClients implements DisturbanceAction {
     @Override
     public void run(RoundContext context) {
         Topology topology = context.cluster.topology();
-        Away away = new Away("all clients", topology.nomadClients());
+        AbsentClients away = new AbsentClients("all clients", topology.nomadClients());
         topology.nodes().forEach(context.victims::disturbs);
         ClientFaults.awaitHeartbeats(context, away);
         Partition links = Partition.split(List.of(names(away.clients()), names(topology.nomadServers())));

@@ -76,7 +76,7 @@ public interface DisturbanceAction {
 
     /**
      * Disturbs the jobs, shows that it took effect, and undoes it. It is called again for as long as it hits more of what it
-     * {@linkplain Victims aims at}.
+     * {@linkplain TargetPicker aims at}.
      *
      * @throws RuntimeException if the cluster or Nonet fails; what a job does wrong is a finding
      */

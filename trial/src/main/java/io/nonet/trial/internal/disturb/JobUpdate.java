@@ -7,7 +7,7 @@ import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.trial.internal.jobs.Outlook;
+import io.nonet.trial.internal.jobs.StartBlockerWatch;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
@@ -133,7 +133,7 @@ final class JobUpdate {
     }
 
     /** Words once an instance of this version has failed, or will not get healthy. */
-    Optional<String> whyNeverHealthy(Outlook outlook) {
+    Optional<String> whyNeverHealthy(StartBlockerWatch outlook) {
         List<AllocationHealth> health = job.running.health();
         return outlook.whyHopeless(health).or(() -> health.stream()
                 .map(AllocationHealth::allocation)

@@ -39,7 +39,7 @@ final class LostDatacenter implements DisturbanceAction {
                     + " are servers, too, which must stay. Try this with --layout nine.");
         }
         clients.forEach(context.victims::disturbs);
-        Away away = new Away("datacenter " + datacenter, clients);
+        AbsentClients away = new AbsentClients("datacenter " + datacenter, clients);
         ClientFaults.awaitHeartbeats(context, away);
         context.faults.withFaults(
                 clients.stream().map(context.faults::powerCut).toList(),

@@ -89,7 +89,7 @@ public final class RecoveryWait {
      *
      * @param excused the groups of a job that Nomad does not move
      */
-    void awaitElsewhere(Away away, Function<TrialJob, Map<Group, String>> excused) {
+    void awaitElsewhere(AbsentClients away, Function<TrialJob, Map<Group, String>> excused) {
         // A system job runs once on each client.
         List<TrialJob> moving =
                 jobs.all.stream().filter(job -> !job.model.isEverywhere()).toList();
@@ -128,7 +128,7 @@ public final class RecoveryWait {
      * Waits until requests succeed while a client is still away: its return may hide that they would not. Does nothing if a group cannot
      * run without it.
      */
-    void awaitRequestsWithout(Away away) {
+    void awaitRequestsWithout(AbsentClients away) {
         Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
         if (!notes.hasWaitedInVain()
                 && jobs.all.stream().noneMatch(job -> isAnyDown(job, job.notReplaced(), elsewhere))) {

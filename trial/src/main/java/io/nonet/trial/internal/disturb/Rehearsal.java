@@ -10,7 +10,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.AgentChange.Difference;
-import io.nonet.topology.internal.WrittenFiles;
+import io.nonet.topology.internal.RehearsalFiles;
 import io.nonet.trial.internal.change.AgentErrors;
 import io.nonet.trial.internal.change.FailingTime;
 import io.nonet.trial.internal.change.Lookups;
@@ -33,12 +33,12 @@ import java.util.stream.Collectors;
 /** What the rounds of a rehearsal share: the one without the change, the change, and the way back. Not thread-safe. */
 public final class Rehearsal implements AutoCloseable {
     final PlannedChange change;
-    final WrittenFiles today;
-    final WrittenFiles next;
+    final RehearsalFiles today;
+    final RehearsalFiles next;
     final AgentRollout agents;
     final AgentErrors errors;
     final StoredState state;
-    final FreshWork work;
+    final SchedulingProbe work;
     /** The agents that have got the change, in that order. */
     final List<Changed> changed = new ArrayList<>();
 
@@ -101,13 +101,13 @@ public final class Rehearsal implements AutoCloseable {
         this.made = change.agents().differences().stream()
                 .filter(Difference::isRehearsed)
                 .toList();
-        List<WrittenFiles> files = change.agents().filesOn(cluster.topology());
+        List<RehearsalFiles> files = change.agents().filesOn(cluster.topology());
         this.today = files.get(0);
         this.next = files.get(1);
         this.agents = new AgentRollout(cluster);
         this.errors = new AgentErrors(cluster);
         this.story = new Story(cluster.timeline());
-        this.work = new FreshWork(cluster, next.topology(), jobs);
+        this.work = new SchedulingProbe(cluster, next.topology(), jobs);
         this.state = new StoredState(
                 cluster, jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
         try {
@@ -128,7 +128,7 @@ public final class Rehearsal implements AutoCloseable {
     }
 
     public DisturbanceAction withoutChange() {
-        return new WithoutChange(this);
+        return new BaselineRollout(this);
     }
 
     /** The round of the change, given the ids of the findings that the round without it has led to. */
@@ -139,7 +139,7 @@ public final class Rehearsal implements AutoCloseable {
 
     /** Empty if no agent has got the change. */
     public Optional<DisturbanceAction> wayBack() {
-        return changed.isEmpty() ? Optional.empty() : Optional.of(new WayBack(this));
+        return changed.isEmpty() ? Optional.empty() : Optional.of(new ChangeRollback(this));
     }
 
     /** Why the change is not safe, if a step has shown that. It stands even if the cluster then cannot be asked about the jobs. */

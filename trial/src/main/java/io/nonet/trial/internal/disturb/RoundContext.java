@@ -22,7 +22,7 @@ public final class RoundContext {
     public final TrialJobs jobs;
     public final Limits limits;
 
-    public final Victims victims;
+    public final TargetPicker victims;
     public final FaultSteps faults;
     public final RecoveryWait recovery;
     public final RoundNotes notes;
@@ -41,7 +41,7 @@ public final class RoundContext {
         this.waits = new Waits(cluster.timeline());
         this.jobs = setup.jobs();
         this.limits = setup.limits();
-        this.victims = new Victims(setup, random);
+        this.victims = new TargetPicker(setup, random);
         this.notes = new RoundNotes(check);
         this.faults = new FaultSteps(setup, check, notes, repairs);
         this.recovery = new RecoveryWait(setup, notes, begin);

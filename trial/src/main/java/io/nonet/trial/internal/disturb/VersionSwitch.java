@@ -4,7 +4,7 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobChanges;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.trial.internal.jobs.Outlook;
+import io.nonet.trial.internal.jobs.StartBlockerWatch;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
@@ -65,7 +65,7 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturbance
                 isRelease ? release(context, job) : JobUpdate.submit(context, job, job.spec(), "the old version");
         Duration each = Collections.max(List.of(update.limitOfOne(), job.startLimit));
         context.notes.tookEffect("Nomad rolled out the " + which + " version of job " + job.id());
-        Outlook outlook = new Outlook(job, update::runs, each);
+        StartBlockerWatch outlook = new StartBlockerWatch(job, update::runs, each);
         Optional<String> problem = update.awaitEnd(each.plus(Polling.SOON), () -> {
             if (update.deployment().filter(canaries::seesPromotion).isPresent()) {
                 context.notes.begins(job, new Phase("while the canaries ran", begin));

@@ -73,7 +73,7 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
                 Disk atStart = disks.first().getOrDefault(disk.allocation().id(), disk);
                 Disk old = without(ignored, disk);
                 DataFiles files = new DataFiles(old, atStart, getsWrites);
-                outcomes.addAll(new Handover(old, files, change.before(), change.after()).outcomes());
+                outcomes.addAll(new FileHandover(old, files, change.before(), change.after()).outcomes());
             }
             Stream.concat(change.before().stream(), change.after().stream())
                     .flatMap(disk -> disk.cuts().stream())

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.fix;
 
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.trial.internal.diagnosis.StandingAdvice;
+import io.nonet.trial.internal.diagnosis.AdviceFilter;
 import java.util.Set;
 
 /**
@@ -30,6 +30,6 @@ public record Change(int file, Advice advice, Set<String> disturbances) {
 
     /** Whether the two differ at most in their numbers, so that one would overwrite the other. */
     boolean competesWith(Change other) {
-        return file == other.file && StandingAdvice.differOnlyInValues(advice, other.advice);
+        return file == other.file && AdviceFilter.differOnlyInValues(advice, other.advice);
     }
 }

@@ -9,7 +9,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.jobs.internal.health.JobVersion;
-import io.nonet.jobs.internal.health.Setback;
+import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
@@ -211,8 +211,8 @@ public final class TrialJob {
     }
 
     /** Whether a wait for its start is of no use after a setback has lasted for so long. */
-    public boolean isEndedBy(Setback setback, Duration lasted) {
-        return setback.endsWait(lasted, startLimit.isZero() ? Setback.Limit.USUAL : Setback.Limit.OF_FILE);
+    public boolean isEndedBy(StartBlocker setback, Duration lasted) {
+        return setback.endsWait(lasted, startLimit.isZero() ? StartBlocker.Limit.USUAL : StartBlocker.Limit.OF_FILE);
     }
 
     /** What its instances that look healthy have yet to prove; empty if they have stayed up. */

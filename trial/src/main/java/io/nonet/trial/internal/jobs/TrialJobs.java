@@ -427,8 +427,8 @@ public final class TrialJobs {
 
     private Optional<String> awaitStart(TrialJob job, StartWatch watch, StartObserver observer) {
         Duration limit = Collections.max(List.of(Waits.RECOVERY, job.startLimit));
-        Outlook outlook =
-                new Outlook(job, any -> true, limit.plusSeconds(job.count()).plus(Polling.SOON));
+        StartBlockerWatch outlook = new StartBlockerWatch(
+                job, any -> true, limit.plusSeconds(job.count()).plus(Polling.SOON));
         try {
             // A task that ends at once may count as healthy for a moment.
             Duration stableFor = all.size() == 1 ? Duration.ZERO : Duration.ofSeconds(1);

@@ -19,7 +19,7 @@ import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.traffic.Edge;
+import io.nonet.trial.internal.traffic.EdgeBalancer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 final class ClusterTrial {
 
     private final TrialRequest request;
-    private final Agenda agenda;
+    private final DisturbanceQueue agenda;
     private final TrialCluster place;
     private final Cluster cluster;
     private final ResultLog log;
@@ -48,7 +48,7 @@ final class ClusterTrial {
      */
     ClusterTrial(
             TrialRequest request,
-            Agenda agenda,
+            DisturbanceQueue agenda,
             TrialCluster place,
             boolean mayPutOff,
             UnaryOperator<JobTried> recorder) {
@@ -116,7 +116,7 @@ final class ClusterTrial {
             List<ServiceProbe> probes = ServiceProbe.choose(asked, request.service(), request.requests());
 
             var unusedUntilTheJobsRun = request.recordsByProbe(probes, asked);
-            request.through().ifPresent(balancer -> Edge.requireTags(balancer, probes));
+            request.through().ifPresent(balancer -> EdgeBalancer.requireTags(balancer, probes));
             new FileChoice(jobs.groups(), cluster.topology())
                     .leftOutBy(request.selection().all())
                     .forEach((one, words) ->
@@ -178,7 +178,7 @@ final class ClusterTrial {
         if (request.change().isPresent()) {
             // A rehearsal runs batch jobs itself, and needs one that gets requests.
             return running.get(0).model().isBatch()
-                    ? List.of(AdaptedJob.of(SoundJob.anyFor(cluster.topology()), file -> file.parse(cluster)))
+                    ? List.of(AdaptedJob.of(KnownGoodJob.anyFor(cluster.topology()), file -> file.parse(cluster)))
                     : running;
         }
         List<AdaptedJob> batch =

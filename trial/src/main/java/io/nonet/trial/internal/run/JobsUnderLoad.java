@@ -35,7 +35,7 @@ final class JobsUnderLoad {
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
 
     private final TrialRequest request;
-    private final Agenda agenda;
+    private final DisturbanceQueue agenda;
     private final TrialCluster place;
     private final Cluster cluster;
     private final ResultLog log;
@@ -46,7 +46,7 @@ final class JobsUnderLoad {
 
     JobsUnderLoad(
             TrialRequest request,
-            Agenda agenda,
+            DisturbanceQueue agenda,
             TrialCluster place,
             Cluster cluster,
             ResultLog log,

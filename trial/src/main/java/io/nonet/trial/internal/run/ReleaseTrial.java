@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The part of a trial that starts the old versions of the jobs, rolls out the new ones, and goes back. */
-record ReleaseTrial(Cluster cluster, Agenda agenda, JobsUnderLoad load) {
+record ReleaseTrial(Cluster cluster, DisturbanceQueue agenda, JobsUnderLoad load) {
     /**
      * Returns the jobs, which still run.
      *

@@ -28,10 +28,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records the results of one cluster. On a version that was never tested, failures first wait for their {@link ControlRun}. */
+/** Records the results of one cluster. On a version that was never tested, failures first wait for their {@link BaselineRun}. */
 final class ResultLog {
     private final TrialRequest request;
-    private final Agenda agenda;
+    private final DisturbanceQueue agenda;
     private final TrialCluster place;
     private final String shape;
     private final Optional<String> run;
@@ -48,7 +48,7 @@ final class ResultLog {
     /** {@link ClusterTrial} explains the parameters. */
     ResultLog(
             TrialRequest request,
-            Agenda agenda,
+            DisturbanceQueue agenda,
             TrialCluster place,
             Topology topology,
             Supplier<RefusedCalls> refusedCalls,
@@ -58,7 +58,7 @@ final class ResultLog {
         this.request = request;
         this.agenda = agenda;
         this.place = place;
-        this.shape = Shapes.words(topology);
+        this.shape = SmallestTopology.words(topology);
         this.run = place.timeline().snapshot().values(RunStarted.class).stream()
                 .map(RunStarted::runId)
                 .findFirst();
@@ -271,7 +271,7 @@ final class ResultLog {
             return ending;
         }
         // A trial without a disturbance starts no job, so a control of the start gets the shortest.
-        ControlRun control = ControlRun.run(
+        BaselineRun control = BaselineRun.run(
                 jobs.all.stream().map(job -> job.running).toList(),
                 untested.get(),
                 didNotStart ? List.of(Disturbance.KILLED_TASK) : suspects(),
@@ -284,14 +284,14 @@ final class ResultLog {
     /** Records the failures that have not had their control, and will have none. */
     void end() {
         refused.warn();
-        untested.ifPresent(versions -> publishSuspected(ControlRun.notRun(versions, "the trial ended before")));
+        untested.ifPresent(versions -> publishSuspected(BaselineRun.notRun(versions, "the trial ended before")));
     }
 
     private List<Disturbance> suspects() {
         return request.selection().only(one -> !of(one, suspected).isEmpty()).all();
     }
 
-    private void publishSuspected(ControlRun control) {
+    private void publishSuspected(BaselineRun control) {
         suspected.stream().map(control::judge).forEach(this::publish);
         suspects().forEach(one -> place.tried(one, of(one, results)));
         suspected.clear();
@@ -306,12 +306,12 @@ final class ResultLog {
     }
 
     /** The same result, which says that it does not cover the skipped disturbances. */
-    static JobTried notCovering(Agenda agenda, JobTried result) {
+    static JobTried notCovering(DisturbanceQueue agenda, JobTried result) {
         return completed(result, result.disturbance(), agenda, result.details().flatMap(Details::conditions));
     }
 
     private static JobTried completed(
-            JobTried result, String disturbance, Agenda agenda, Optional<JobTried.Conditions> conditions) {
+            JobTried result, String disturbance, DisturbanceQueue agenda, Optional<JobTried.Conditions> conditions) {
         return new JobTried(
                 disturbance,
                 result.verdict(),

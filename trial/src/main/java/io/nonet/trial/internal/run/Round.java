@@ -99,7 +99,7 @@ final class Round {
             new Waits(cluster.timeline())
                     .hold(
                             "the grace of each check_restart is over",
-                            Graces.left(jobs, cluster.timeline().instant()));
+                            CheckRestartGrace.left(jobs, cluster.timeline().instant()));
         }
         setup.clients().prepareFor(impact);
         Map<ServiceProbe, String> failing = setup.awaitRequests("requests succeed", CheckRuns.WARM_UP, now());

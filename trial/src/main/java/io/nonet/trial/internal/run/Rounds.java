@@ -72,7 +72,7 @@ final class Rounds {
      *
      * @throws InconclusiveException if the jobs do not work even before the first one
      */
-    void run(Agenda agenda) {
+    void run(DisturbanceQueue agenda) {
         ShortTimers timers = new ShortTimers(cluster);
         try {
             for (Optional<Disturbance> next = agenda.next(place::takes);
@@ -103,7 +103,7 @@ final class Rounds {
      *
      * @throws InconclusiveException if the old versions do not work
      */
-    void release(Agenda agenda) {
+    void release(DisturbanceQueue agenda) {
         List<Disturbance> wanted =
                 Selection.OF_RELEASE.stream().filter(agenda::take).toList();
         Optional<Played> release =
@@ -116,7 +116,7 @@ final class Rounds {
      *
      * @throws InconclusiveException if the jobs do not work without it
      */
-    void rehearse(Agenda agenda, Rehearsal rehearsal) {
+    void rehearse(DisturbanceQueue agenda, Rehearsal rehearsal) {
         List<Disturbance> change = List.of(Disturbance.CHANGE);
         Consumer<Ending> inVain = ending -> log.addInVain(
                 jobs,

@@ -41,12 +41,12 @@ public final class TrialRun {
 
     private final TrialRequest request;
     private final Function<Cluster, ParsedJobs> parser;
-    private final Agenda agenda;
+    private final DisturbanceQueue agenda;
 
     private TrialRun(TrialRequest request, Function<Cluster, ParsedJobs> parser, List<Disturbance> together) {
         this.parser = parser;
         this.request = request;
-        this.agenda = new Agenda(request.selection().all(), together);
+        this.agenda = new DisturbanceQueue(request.selection().all(), together);
         request.idleOptions()
                 .forEach(option -> agenda.notDone(
                         FindingType.INCONCLUSIVE, option + " was not used, since nothing disturbed the jobs."));

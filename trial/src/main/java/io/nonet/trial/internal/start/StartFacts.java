@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.start;
 
-import io.nonet.jobs.internal.health.Setback;
+import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.start.StartCause.Certainty;
 import java.util.List;
@@ -41,20 +41,22 @@ public record StartFacts(StartRecord start, List<StartCause> causes) {
      *
      * @param hasOtherGroups whether the trial has any, which this one may need
      */
-    public Optional<Setback> setback(boolean hasOtherGroups) {
+    public Optional<StartBlocker> setback(boolean hasOtherGroups) {
         boolean isRepeated = cause().times() > 1;
         boolean isAlone = isAlone(hasOtherGroups);
         return switch (cause().certainty()) {
-            case PERMANENT_FAILURE -> onlyIf(isRepeated, Setback.FINAL);
-            case FAILURE -> onlyIf(isRepeated, isAlone ? Setback.REPEATED_FAILURE : Setback.FAILURE_AMONG_OTHERS);
-            case FAILED_CALL -> onlyIf(isRepeated && isAlone && start.group().count() == 1, Setback.REPEATED_FAILURE);
-            case MISMATCH -> onlyIf(!start.isWorking(), Setback.MISMATCH);
-            case LIKELY_MISMATCH -> onlyIf(!start.isWorking(), Setback.LIKELY_MISMATCH);
+            case PERMANENT_FAILURE -> onlyIf(isRepeated, StartBlocker.FINAL);
+            case FAILURE ->
+                onlyIf(isRepeated, isAlone ? StartBlocker.REPEATED_FAILURE : StartBlocker.FAILURE_AMONG_OTHERS);
+            case FAILED_CALL ->
+                onlyIf(isRepeated && isAlone && start.group().count() == 1, StartBlocker.REPEATED_FAILURE);
+            case MISMATCH -> onlyIf(!start.isWorking(), StartBlocker.MISMATCH);
+            case LIKELY_MISMATCH -> onlyIf(!start.isWorking(), StartBlocker.LIKELY_MISMATCH);
             case POSSIBLE_MISMATCH, WAITING -> Optional.empty();
         };
     }
 
-    private static Optional<Setback> onlyIf(boolean holds, Setback setback) {
+    private static Optional<StartBlocker> onlyIf(boolean holds, StartBlocker setback) {
         return holds ? Optional.of(setback) : Optional.empty();
     }
 

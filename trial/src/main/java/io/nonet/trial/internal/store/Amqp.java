@@ -78,15 +78,15 @@ final class Amqp implements Protocol {
     }
 
     @Override
-    public Session logIn(Wire wire, Login login, Records records) throws IOException, TimeoutException {
+    public Session logIn(SessionSocket wire, Login login, Records records) throws IOException, TimeoutException {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setHost(wire.host());
         factory.setPort(wire.port());
         factory.setUsername(login.user());
         factory.setPassword(login.password().isEmpty() ? GUEST : login.password());
         factory.setVirtualHost(login.database());
-        factory.setSocketFactory(new Wire.Sockets());
-        factory.setThreadFactory(Wire::daemon);
+        factory.setSocketFactory(new SessionSocket.Sockets());
+        factory.setThreadFactory(SessionSocket::daemon);
         factory.setAutomaticRecoveryEnabled(false);
         factory.setRequestedHeartbeat(HEARTBEAT_SECONDS);
         // The client allows each step half of this. The wire's limit comes first.
@@ -115,13 +115,13 @@ final class Amqp implements Protocol {
     }
 
     private static final class Messages implements Session {
-        private final Wire wire;
+        private final SessionSocket wire;
         private final Connection connection;
         private final Channel channel;
         private final Records records;
         private final AtomicBoolean wasReturned = new AtomicBoolean();
 
-        Messages(Wire wire, Connection connection, Channel channel, Records records) throws IOException {
+        Messages(SessionSocket wire, Connection connection, Channel channel, Records records) throws IOException {
             this.wire = wire;
             this.connection = connection;
             this.channel = channel;

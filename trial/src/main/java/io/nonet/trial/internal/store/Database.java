@@ -229,13 +229,13 @@ public final class Database implements Store {
 
     /** A session on its wire. */
     private static final class Connection implements Store.Session {
-        private final Wire wire;
+        private final SessionSocket wire;
         private final Protocol.Session session;
 
         Connection(
                 Protocol protocol, InetSocketAddress address, Duration timeout, Login login, Protocol.Records records)
                 throws Failure {
-            Wire own = new Wire(protocol, address, timeout);
+            SessionSocket own = new SessionSocket(protocol, address, timeout);
             this.wire = own;
             this.session = own.call(() -> protocol.logIn(own, login, records));
         }

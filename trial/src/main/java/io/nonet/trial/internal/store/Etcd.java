@@ -99,9 +99,10 @@ final class Etcd implements Protocol {
     }
 
     @Override
-    public Session logIn(Wire wire, Login login, Records records) throws IOException, GeneralSecurityException {
+    public Session logIn(SessionSocket wire, Login login, Records records)
+            throws IOException, GeneralSecurityException {
         OkHttpClient.Builder http = OkHttpClients.oneAttempt()
-                .socketFactory(new Wire.Sockets())
+                .socketFactory(new SessionSocket.Sockets())
                 .protocols(List.of(nonet.internal.okhttp3.Protocol.HTTP_1_1))
                 .connectTimeout(Duration.ZERO)
                 .readTimeout(Duration.ZERO)
@@ -169,14 +170,14 @@ final class Etcd implements Protocol {
     }
 
     private static final class Keys implements Session {
-        private final Wire wire;
+        private final SessionSocket wire;
         private final OkHttpClient http;
         private final String url;
         private final Login login;
         private final String prefix;
         private String token = "";
 
-        Keys(Wire wire, OkHttpClient http, String url, Login login, String prefix) {
+        Keys(SessionSocket wire, OkHttpClient http, String url, Login login, String prefix) {
             this.wire = wire;
             this.http = http;
             this.url = url;

@@ -54,18 +54,18 @@ final class JetStream implements Protocol {
     }
 
     @Override
-    public Session logIn(Wire wire, Login login, Records records) throws IOException {
+    public Session logIn(SessionSocket wire, Login login, Records records) throws IOException {
         return new Messages(wire, NatsConnection.open(wire, login), records);
     }
 
     private static final class Messages implements Session {
-        private final Wire wire;
+        private final SessionSocket wire;
         private final NatsConnection nats;
         private final String stream;
         private final int replicas;
         private boolean hasSeenStream;
 
-        Messages(Wire wire, NatsConnection nats, Records records) {
+        Messages(SessionSocket wire, NatsConnection nats, Records records) {
             this.wire = wire;
             this.nats = nats;
             this.stream = records.name();

@@ -83,7 +83,7 @@ final class Logins {
     private synchronized CompletableFuture<List<Login>> look() {
         if (pauseAfterLook.isDone()) {
             look = CompletableFuture.supplyAsync(
-                    ofTask, work -> Wire.daemon(work).start());
+                    ofTask, work -> SessionSocket.daemon(work).start());
             pauseAfterLook = look.handleAsync(
                     (logins, error) -> true,
                     CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, Runnable::run));

@@ -46,11 +46,11 @@ final class MySql implements Protocol {
     }
 
     @Override
-    public Session logIn(Wire wire, Login login, Records records) throws SQLException {
+    public Session logIn(SessionSocket wire, Login login, Records records) throws SQLException {
         Properties settings = new Properties();
         settings.setProperty("user", login.user());
         settings.setProperty("password", login.password());
-        settings.setProperty("socketFactory", Wire.Sockets.class.getName());
+        settings.setProperty("socketFactory", SessionSocket.Sockets.class.getName());
         settings.setProperty("connectTimeout", "0");
         // MySQL's caching_sha2_password needs the server's key where there is no TLS.
         settings.setProperty("allowPublicKeyRetrieval", "true");

@@ -21,7 +21,7 @@ import java.util.UUID;
 /**
  * Requests and their answers in the text protocol of NATS.
  *
- * <p>The library jnats does not fit a {@link Wire}. It connects and reads in threads of its own, and it sends the password to whatever
+ * <p>The library jnats does not fit a {@link SessionSocket}. It connects and reads in threads of its own, and it sends the password to whatever
  * greets like NATS, which the ports for routes and leaf nodes do too.
  */
 final class NatsConnection {
@@ -42,7 +42,7 @@ final class NatsConnection {
     }
 
     /** Logs in, if this is the client port of a server with JetStream. A login without a user has a token as its password. */
-    static NatsConnection open(Wire wire, Login login) throws IOException {
+    static NatsConnection open(SessionSocket wire, Login login) throws IOException {
         NatsConnection connection = new NatsConnection(wire.connect());
         connection.logIn(login);
         return connection;

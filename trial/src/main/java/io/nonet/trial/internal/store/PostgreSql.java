@@ -78,12 +78,12 @@ final class PostgreSql implements Protocol {
     }
 
     @Override
-    public Session logIn(Wire wire, Login login, Records records) throws SQLException {
+    public Session logIn(SessionSocket wire, Login login, Records records) throws SQLException {
         Properties settings = new Properties();
         settings.setProperty("user", login.user());
         // Even an empty one keeps the driver from reading the caller's own ~/.pgpass.
         settings.setProperty("password", login.password());
-        settings.setProperty("socketFactory", Wire.Sockets.class.getName());
+        settings.setProperty("socketFactory", SessionSocket.Sockets.class.getName());
         settings.setProperty("sslmode", login.tls() == Login.Tls.NEVER ? "disable" : "prefer");
         // The default factory would show the caller's own certificate from ~/.postgresql.
         settings.setProperty("sslfactory", NonValidatingFactory.class.getName());

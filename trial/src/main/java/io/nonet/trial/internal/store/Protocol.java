@@ -9,7 +9,7 @@ import java.util.Set;
  * The language of one kind of server. {@link Database} lists them all.
  *
  * <p>Calls throw what their client throws, and {@link #explain} puts that into Nonet's words. They need no time limits and need not
- * close what they open, since {@link Wire} does both.
+ * close what they open, since {@link SessionSocket} does both.
  */
 interface Protocol {
     /** Such as {@code PostgreSQL}. */
@@ -26,7 +26,7 @@ interface Protocol {
     List<Login> logins(RunningTask task);
 
     /** Connects and logs in. Sends no password before the server has answered in this protocol. */
-    Session logIn(Wire wire, Login login, Records records) throws Exception;
+    Session logIn(SessionSocket wire, Login login, Records records) throws Exception;
 
     /** What an exception of its client means; empty if the server said nothing. */
     Optional<Failure> explain(Exception thrown);

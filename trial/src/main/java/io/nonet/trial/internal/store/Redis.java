@@ -116,7 +116,7 @@ final class Redis implements Protocol {
     }
 
     @Override
-    public Session logIn(Wire wire, Login login, Records records) throws IOException {
+    public Session logIn(SessionSocket wire, Login login, Records records) throws IOException {
         Socket socket = wire.connect();
         Connection connection = new Connection(() -> socket);
         try {

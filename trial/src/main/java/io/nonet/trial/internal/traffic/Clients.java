@@ -101,7 +101,7 @@ public final class Clients implements AutoCloseable {
     /** The probes of the services that are not slow, with the clients that could keep a connection. */
     private final Map<ServiceProbe, KeptClients.Connector> connectors = new LinkedHashMap<>();
 
-    private Optional<Edge> edge = Optional.empty();
+    private Optional<EdgeBalancer> edge = Optional.empty();
     private volatile boolean isGraceful;
 
     /** @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit */
@@ -126,16 +126,16 @@ public final class Clients implements AutoCloseable {
     public Duration start(List<ServiceProbe> probes, Optional<Duration> given) {
         Timeline timeline = cluster.timeline();
         Duration usual = given.orElse(Limits.DEFAULT.requestTimeout());
-        Map<ServiceProbe, Pace> paces = new HashMap<>();
+        Map<ServiceProbe, RequestPace> paces = new HashMap<>();
         probes.forEach(probe -> pace(probe, probe.isChosen() ? given.orElse(LONGEST_ANSWER) : usual)
                 .ifPresent(pace -> paces.put(probe, pace)));
         Duration timeout = given.or(
-                        () -> paces.values().stream().map(Pace::timeout).max(Comparator.naturalOrder()))
+                        () -> paces.values().stream().map(RequestPace::timeout).max(Comparator.naturalOrder()))
                 .orElse(usual);
         Duration pause =
                 PAUSE.multipliedBy(Math.max(AT_FULL_RATE, probes.size())).dividedBy(AT_FULL_RATE);
         for (ServiceProbe probe : probes) {
-            Pace pace = paces.get(probe);
+            RequestPace pace = paces.get(probe);
             ProbeClient client = client(probe, timeout);
             if (pace != null) {
                 senders.put(probe, new PacedSender(probe.service(), client, listed(probe), pace, timeline));
@@ -175,12 +175,12 @@ public final class Clients implements AutoCloseable {
     }
 
     /** Empty unless the service is slow. */
-    private Optional<Pace> pace(ServiceProbe probe, Duration limit) {
+    private Optional<RequestPace> pace(ServiceProbe probe, Duration limit) {
         if (!probe.isRequest()) {
             return Optional.empty();
         }
         Timeline timeline = cluster.timeline();
-        AtomicReference<Optional<Pace>> pace = new AtomicReference<>(Optional.empty());
+        AtomicReference<Optional<RequestPace>> pace = new AtomicReference<>(Optional.empty());
         // A service without a check may not listen yet. Whatever else is wrong shows before the first disturbance.
         new Waits(timeline)
                 .until(
@@ -192,7 +192,7 @@ public final class Clients implements AutoCloseable {
                             Function<Duration, Answered> ask =
                                     timeout -> client(probe, timeout).request(target, timeline.nanos());
                             Answered first = ask.apply(limit);
-                            pace.set(Pace.measure(first, travel(probe), ask));
+                            pace.set(RequestPace.measure(first, travel(probe), ask));
                             return first.error()
                                     .filter(error -> error.equals(Requests.NO_INSTANCE) || error.equals(Relay.CLOSED));
                         });
@@ -394,8 +394,8 @@ public final class Clients implements AutoCloseable {
                 .filter(job -> job.model.lastingServices().stream().anyMatch(ServiceBlock::isInNomad))
                 .map(job -> job.spec().namespace())
                 .collect(Collectors.toSet());
-        Edge edge = new Story(cluster.timeline())
-                .step("start " + balancer.label(), () -> new Edge(cluster, balancer, tags, namespaces));
+        EdgeBalancer edge = new Story(cluster.timeline())
+                .step("start " + balancer.label(), () -> new EdgeBalancer(cluster, balancer, tags, namespaces));
         closers.push(edge::close);
         this.edge = Optional.of(edge);
         Map<ServiceProbe, ServiceProbe> routed = new LinkedHashMap<>();
@@ -417,7 +417,7 @@ public final class Clients implements AutoCloseable {
         }
         why.forEach(words -> Notes.incident(cluster.timeline(), words + " Nonet asks that service directly."));
         probes.stream()
-                .filter(probe -> !routed.containsKey(probe) && Edge.isTagged(balancer, probe))
+                .filter(probe -> !routed.containsKey(probe) && EdgeBalancer.isTagged(balancer, probe))
                 .forEach(probe -> pastTheBalancer.add(probe.service()));
         return probes.stream().map(probe -> routed.getOrDefault(probe, probe)).toList();
     }
@@ -462,7 +462,7 @@ public final class Clients implements AutoCloseable {
                                 .flatMap(sender -> sender.requests().stream())
                                 .map(request -> request.target()
                                         .substring(request.target().indexOf(' ') + 1)),
-                        edge.stream().flatMap(Edge::forwarded))
+                        edge.stream().flatMap(EdgeBalancer::forwarded))
                 .collect(Collectors.groupingBy(address -> address, Collectors.counting()));
     }
 

@@ -25,7 +25,7 @@ final class PacedSender implements Sender {
     private final String service;
     private final ProbeClient client;
     private final Supplier<List<Target>> listed;
-    private final Pace pace;
+    private final RequestPace pace;
     private final Timeline timeline;
     private final Queue<Answered> requests = new ConcurrentLinkedQueue<>();
     private final Set<UnderWay> underWay = ConcurrentHashMap.newKeySet();
@@ -38,7 +38,8 @@ final class PacedSender implements Sender {
     /** @param target empty if no instance is listed */
     private record UnderWay(Optional<Target> target, long start) {}
 
-    PacedSender(String service, ProbeClient client, Supplier<List<Target>> listed, Pace pace, Timeline timeline) {
+    PacedSender(
+            String service, ProbeClient client, Supplier<List<Target>> listed, RequestPace pace, Timeline timeline) {
         this.service = service;
         this.client = client;
         this.listed = listed;

@@ -70,7 +70,7 @@ class SafetyViolationsTest {
 
     @Test
     void aFailedControlExcusesNoLostWrite() {
-        assertThat(ControlRun.notRun("Nomad 9", "no room").judge(LOSS)).isEqualTo(LOSS);
+        assertThat(BaselineRun.notRun("Nomad 9", "no room").judge(LOSS)).isEqualTo(LOSS);
     }
 
     @Test
@@ -124,7 +124,7 @@ class SafetyViolationsTest {
     private static List<JobTried> record(TestingCluster agents, RefusedCalls refused, JobTried... verdicts) {
         ResultLog log = new ResultLog(
                 new TrialRequest.Builder(List.of(new JobFile("shop.nomad", "job \"shop\" {}"))).build(),
-                new Agenda(ROUND, List.of()),
+                new DisturbanceQueue(ROUND, List.of()),
                 TrialCluster.of(agents.cluster()),
                 agents.cluster().topology(),
                 () -> refused,

@@ -31,7 +31,7 @@ class SharesTest {
         assertThat(divided.stream().flatMap(List::stream))
                 .containsExactlyInAnyOrderElementsOf(Disturbance.chosen("all"));
         assertThat(divided).allSatisfy(share -> assertThat(share).isSorted().allMatch(one -> one.lackIn(
-                        Shapes.smallest(NINE, job(3, "docker", 100), share))
+                        SmallestTopology.smallest(NINE, job(3, "docker", 100), share))
                 .isEmpty()));
     }
 
@@ -78,7 +78,7 @@ class SharesTest {
         "isolated-consul-leader,docker,9,3"
     })
     void theSmallestClusterKeepsItsClients(String disturbance, String driver, int nodes, int engines) {
-        Topology small = Shapes.smallest(NINE, job(3, driver, 100), Disturbance.chosen(disturbance));
+        Topology small = SmallestTopology.smallest(NINE, job(3, driver, 100), Disturbance.chosen(disturbance));
 
         assertThat(small.nodes()).hasSize(nodes);
         assertThat(small.nomadClients()).isEqualTo(NINE.nomadClients());
@@ -97,7 +97,7 @@ class SharesTest {
     void aTaskOfAnotherDriverKeepsDockerOnlyIfItUsesIt(String setting, int engines) {
         JobSpec job = TestingJob.job("{'Name':'g','Tasks':[{'Name':'a','Driver':'raw_exec'," + setting + "}]}");
 
-        assertThat(Shapes.smallest(NINE, List.of(job), LEADERS).nomadClients(Driver.DOCKER))
+        assertThat(SmallestTopology.smallest(NINE, List.of(job), LEADERS).nomadClients(Driver.DOCKER))
                 .hasSize(engines);
     }
 
@@ -105,7 +105,8 @@ class SharesTest {
     void aJobThatNamesAServerKeepsIt() {
         JobSpec job = TestingJob.job("{'Name':'g','Tasks':[{'Name':'a','Env':{'A':'consul-2.node.consul'}}]}");
 
-        assertThat(Shapes.smallest(NINE, List.of(job), LEADERS).nodes()).isEqualTo(NINE.nodes());
+        assertThat(SmallestTopology.smallest(NINE, List.of(job), LEADERS).nodes())
+                .isEqualTo(NINE.nodes());
     }
 
     private static Shares usual(Topology topology, int count, int megabytes) {

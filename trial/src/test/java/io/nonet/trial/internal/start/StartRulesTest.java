@@ -2,7 +2,7 @@ package io.nonet.trial.internal.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.jobs.internal.health.Setback;
+import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -78,7 +78,7 @@ class StartRulesTest {
 
     private static boolean endsWait(StartFacts facts, Duration lasted) {
         return facts.setback(false)
-                .filter(found -> found.endsWait(lasted, Setback.Limit.USUAL))
+                .filter(found -> found.endsWait(lasted, StartBlocker.Limit.USUAL))
                 .isPresent();
     }
 

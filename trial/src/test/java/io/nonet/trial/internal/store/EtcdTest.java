@@ -34,12 +34,12 @@ class EtcdTest {
 
     private final Etcd protocol = new Etcd();
     private final MockWebServer server = new MockWebServer();
-    private final Wire wire;
+    private final SessionSocket wire;
 
     EtcdTest() throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
         server.start(host, 0);
-        wire = new Wire(protocol, new InetSocketAddress(host, server.getPort()), Duration.ofSeconds(30));
+        wire = new SessionSocket(protocol, new InetSocketAddress(host, server.getPort()), Duration.ofSeconds(30));
     }
 
     @AfterEach

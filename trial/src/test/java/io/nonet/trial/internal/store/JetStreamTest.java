@@ -210,10 +210,10 @@ class JetStreamTest {
 
     private <T> T inSession(Function<Protocol.Session, Callable<T>> work) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread thread = Wire.daemon(() -> server.serve(listener));
+            Thread thread = SessionSocket.daemon(() -> server.serve(listener));
             thread.start();
-            Wire wire =
-                    new Wire(protocol, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
+            SessionSocket wire = new SessionSocket(
+                    protocol, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
             Protocol.Records records = new Protocol.Records(STREAM, instances);
             try {
                 return wire.call(work.apply(wire.call(() -> protocol.logIn(wire, login, records))));

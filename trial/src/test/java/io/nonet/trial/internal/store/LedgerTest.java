@@ -239,7 +239,7 @@ class LedgerTest {
         }
 
         @Override
-        public Session logIn(Wire wire, Login login, Records where) throws Exception {
+        public Session logIn(SessionSocket wire, Login login, Records where) throws Exception {
             logins.incrementAndGet();
             if (onLogin != null) {
                 throw onLogin;

@@ -77,9 +77,9 @@ class PostgreSqlTest {
     void usesTlsIfBothSidesWantItAndARefusalStaysOne(Login.Tls tls, boolean offers, boolean uses) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             FutureTask<Boolean> usedTls = new FutureTask<>(() -> refuse(listener, offers));
-            Wire.daemon(usedTls).start();
-            Wire wire =
-                    new Wire(protocol, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
+            SessionSocket.daemon(usedTls).start();
+            SessionSocket wire = new SessionSocket(
+                    protocol, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
             Login login = new Login("u", "p", "d", tls);
 
             Failure failure = catchThrowableOfType(

@@ -1,0 +1,58 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.TopologyException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The values of {@code allow}: host names, IPv4 addresses and networks, or {@link #ALL}. */
+public final class AllowList {
+    public static final String ALL = "all";
+
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+    private static final Pattern ADDRESS = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET + "(/(3[0-2]|[12]?\\d))?");
+    private static final String LABEL = "[a-z0-9_]([-a-z0-9_]{0,61}[a-z0-9_])?";
+    /** Its last label is no number, so a mistyped address is no name. */
+    private static final Pattern NAME = Pattern.compile("(?=.{1,253}$)(" + LABEL + "\\.)*(?!\\d+$)" + LABEL);
+
+    private AllowList() {}
+
+    /**
+     * The values in lower case, sorted and without repeats; only {@link #ALL} if that is among them.
+     *
+     * @throws TopologyException if one is none of these. It does not repeat a URL, which may have a password
+     */
+    public static List<String> of(List<String> values) {
+        List<String> hosts =
+                values.stream().map(AllowList::host).distinct().sorted().toList();
+        return hosts.contains(ALL) ? List.of(ALL) : hosts;
+    }
+
+    private static String host(String value) {
+        String host = value.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        if (!isAddress(host) && !NAME.matcher(host).matches()) {
+            throw new TopologyException(
+                    "allow",
+                    "a host such as api.example.com, 192.0.2.7 or 192.0.2.0/24, without a scheme or a port; or all",
+                    value.contains("@") || value.contains("://") ? "a URL" : "\"" + value + "\"");
+        }
+        return host;
+    }
+
+    static boolean isAddress(String host) {
+        return ADDRESS.matcher(host).matches();
+    }
+
+    static List<String> names(List<String> allowed) {
+        return allowed.stream()
+                .filter(host -> !isAddress(host) && !host.equals(ALL))
+                .toList();
+    }
+
+    /** Those of the wanted values that a cluster was not launched with. */
+    public static List<String> lacking(List<String> wanted, List<String> allowed) {
+        return wanted.stream()
+                .filter(host -> !allowed.contains(host) && !allowed.contains(ALL))
+                .toList();
+    }
+}

@@ -1,0 +1,203 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Addresses;
+import io.nonet.topology.Agent;
+import io.nonet.topology.LinkTable;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.Role;
+import io.nonet.topology.Subnet;
+import io.nonet.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The files of all nodes in a rehearsal, before the change or after it. A system that follows the user's files has their text, and only the
+ * ACLs, encryption and ports that they give it. Any other is as Nonet has launched it.
+ */
+public final class RehearsalFiles {
+    private final Topology topology;
+    private final Map<String, RehearsalAgent> agents;
+    private final StandInTokens tokens;
+    private final List<String> newKeys;
+
+    /**
+     * For these nodes and versions.
+     *
+     * @param agents by their {@link WithheldSettings#nameOf names}
+     * @param newKeys the gossip keys that no agent has today
+     */
+    RehearsalFiles(Topology topology, Map<String, RehearsalAgent> agents, StandInTokens tokens, List<String> newKeys) {
+        this.topology = topology;
+        this.agents = agents;
+        this.tokens = tokens;
+        this.newKeys = newKeys;
+    }
+
+    /** Those with which Nonet launches a cluster. */
+    public static RehearsalFiles asLaunched(Topology topology) {
+        return new RehearsalFiles(topology, Map.of(), new StandInTokens(topology, List.of()), List.of());
+    }
+
+    public Topology topology() {
+        return topology;
+    }
+
+    /** Whether the agents of a system have the user's text. */
+    public boolean areUsers(Agent agent) {
+        return all(agent).findAny().isPresent();
+    }
+
+    private Stream<RehearsalAgent> all(Agent agent) {
+        return topology.nodes(agent).stream().flatMap(node -> of(agent, node).stream());
+    }
+
+    Optional<RehearsalAgent> of(Agent agent, NodeSpec node) {
+        return Optional.ofNullable(agents.get(WithheldSettings.nameOf(agent, node)));
+    }
+
+    /** Returns all files of a node, by path. */
+    public Map<String, NodeFiles.Text> render(NodeSpec node, Addresses addresses, NodeFiles.Secrets secrets) {
+        NodeSpec own = topology.node(node.name());
+        NodeFiles files =
+                new NodeFiles(topology, own, addresses, LinkTable.of(topology).at(own), secrets);
+        writeComponents(own, files);
+        for (Agent agent : Agent.values()) {
+            if (topology.like().isPresent() && own.runs(agent)) {
+                UserBehaviour.apply(topology.like().get(), files, agent, areUsers(agent));
+                of(agent, own).ifPresent(written -> new RehearsalNode(this, written, files).write());
+            }
+        }
+        if (!agents.isEmpty()) {
+            ApiProxy.write(this, files);
+        }
+        return files.finish();
+    }
+
+    private void writeComponents(NodeSpec node, NodeFiles files) {
+        files.variable("NODE", node.name());
+        files.variable("CLUSTER", topology.name());
+        Components.of(topology, node).forEach(component -> component.write(files));
+        if (node.is(Role.NOMAD_CLIENT)) {
+            files.variable("BEFORE_NOMAD", files.beforeNomad);
+            files.configuration(NodeFiles.NOMAD)
+                    .withObject("/client/reserved")
+                    .put("reserved_ports", String.join(",", files.reservedPorts));
+        }
+    }
+
+    /** The texts that an agent reads, by their names, with placeholders for addresses and secrets. */
+    public Map<String, String> textsOf(NodeSpec node, Agent agent) {
+        String folder = "/etc/" + agent.label() + ".d/";
+        Map<String, String> texts = new TreeMap<>();
+        withPlaceholders(node).forEach((path, text) -> {
+            if (path.startsWith(folder)) {
+                texts.put(path.substring(folder.length()), text.content());
+            }
+        });
+        return texts;
+    }
+
+    /** All files of a node, with any addresses, and with the name of each token in place of its secret. */
+    Map<String, NodeFiles.Text> withPlaceholders(NodeSpec node) {
+        return render(node, Addresses.assign(topology, Subnet.parse("10.0.0.0/24")), new NodeFiles.Secrets() {
+            @Override
+            public String gossipKey(Agent any) {
+                return "";
+            }
+
+            @Override
+            public String token(String name) {
+                return name;
+            }
+        });
+    }
+
+    /** Whether the servers of a system have ACLs. */
+    public boolean hasAcls(Agent agent) {
+        return areUsers(agent)
+                ? topology.nodes(agent.servers()).stream()
+                        .flatMap(server -> of(agent, server).stream())
+                        .anyMatch(RehearsalAgent::hasAcls)
+                : topology.acl() && topology.agents().contains(agent);
+    }
+
+    /** Whether Nonet's calls need the operator's token at some time of the rehearsal. Without ACLs, Nomad refuses a drain that has one. */
+    public boolean needsToken(Agent agent) {
+        return hasAcls(agent) || tokens.isEverAsked(agent);
+    }
+
+    /** The rules of the Consul tokens that the agents have, by the token's name. */
+    public Map<String, String> consulTokens() {
+        if (!areUsers(Agent.CONSUL)) {
+            return Components.consulTokens(topology);
+        }
+        return hasAcls(Agent.CONSUL) ? tokens.policies() : Map.of();
+    }
+
+    String tokenFor(String secret) {
+        return tokens.nameOf(secret);
+    }
+
+    /** All keys of today count as one, since today's agents find each other. That has the number 0. */
+    int numberOf(String gossipKey) {
+        return newKeys.indexOf(gossipKey) + 1;
+    }
+
+    /** Whether an agent's files give it a key for gossip. */
+    public boolean hasGossipKey(NodeSpec node, Agent agent) {
+        return of(agent, node).map(own -> own.gossipKey().isPresent()).orElse(true);
+    }
+
+    /** Whether the servers of a system talk to each other at other ports than those of a launch. */
+    public boolean movesServerPorts(Agent agent) {
+        Map<String, Port> ports = agent == Agent.CONSUL
+                ? Map.of("server", Port.CONSUL_RPC, "serf_lan", Port.CONSUL_SERF)
+                : Map.of("rpc", Port.NOMAD_RPC, "serf", Port.NOMAD_SERF);
+        return all(agent).anyMatch(own -> ports.entrySet().stream()
+                .anyMatch(usual -> own.port(usual.getKey(), usual.getValue().number())
+                        != usual.getValue().number()));
+    }
+
+    /** A sentence for each kind of stand-in on which a verdict depends. */
+    public List<String> premises() {
+        List<String> premises = new ArrayList<>();
+        if (hasAcls(Agent.CONSUL) && !tokens.keys().isEmpty()) {
+            premises.add("Stand-ins with the rights that HashiCorp recommends took the place of your tokens in "
+                    + String.join(", ", tokens.keys()) + ". Check that yours exist, and have these rights.");
+        }
+        if (agents.values().stream().flatMap(own -> own.stated().values()).anyMatch(setting -> setting.key()
+                .matches(RehearsalAgent.CERTIFICATE))) {
+            premises.add("Valid certificates of one authority took the place of yours.");
+        }
+        return premises;
+    }
+
+    /** Whether all of Nomad's agents have one for Consul. */
+    public boolean givesNomadAToken() {
+        return all(Agent.NOMAD).allMatch(own -> own.stated().has("consul.token"));
+    }
+
+    /** A sentence if Consul denies by default, and some who call it have no token. */
+    public Optional<String> missingTokens() {
+        boolean denies = hasAcls(Agent.CONSUL)
+                && all(Agent.CONSUL).anyMatch(own -> Stream.of("acl.default_policy", "acl_default_policy")
+                        .anyMatch(key -> own.stated().text(key).equals(Optional.of("deny"))));
+        List<String> lacking = new ArrayList<>();
+        if (topology.nomadClients().stream()
+                .flatMap(client -> of(Agent.CONSUL, client).stream())
+                .anyMatch(own -> !own.stated().has("acl.tokens.default", "acl.tokens.dns", "acl_token"))) {
+            lacking.add("DNS (acl.tokens.default)");
+        }
+        if (!givesNomadAToken()) {
+            lacking.add("Nomad (consul.token)");
+        }
+        return Optional.of("Consul denies by default, and the files name no token for " + String.join(" or ", lacking)
+                        + ". If yours get one in another way, name it in a further file; any value will do.")
+                .filter(any -> denies && !lacking.isEmpty());
+    }
+}

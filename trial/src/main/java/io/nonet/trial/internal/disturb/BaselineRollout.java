@@ -1,0 +1,38 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.topology.Agent;
+import io.nonet.trial.internal.change.Lookups;
+import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.round.Impact;
+import java.time.Instant;
+
+/** Takes the steps of the change with today's files, so that what fails anyway is not blamed on the change. */
+record BaselineRollout(Rehearsal rehearsal) implements DisturbanceAction {
+    @Override
+    public Impact impact() {
+        return ChangeRollout.IMPACT;
+    }
+
+    @Override
+    public void run(RoundContext context) {
+        Instant begin = context.cluster.timeline().instant();
+        context.notes.tookEffect("the agents were restarted without the change, and each group was started anew");
+        ChangeSteps steps = new ChangeSteps(context, rehearsal);
+        new Restarts(context, steps, rehearsal, false).run();
+        steps.startAnew();
+        steps.failure().ifPresent(failure -> {
+            throw new InconclusiveException(
+                    "This fails without the change, so the change was not rehearsed. " + failure.problem());
+        });
+        context.story.step("read what the cluster has stored", rehearsal.state::keepWhatLasts);
+        rehearsal.usualFailures = ChangeOutage.soFar(context);
+        rehearsal.lookups = context.jobs.all.stream()
+                .flatMap(job -> job.model.servicesInConsul().stream())
+                .filter(service -> !service.hasVariableInName())
+                .map(service -> new Lookups(context.cluster, service.name()))
+                .reduce((earlier, later) -> later)
+                .filter(any -> rehearsal.made().stream().anyMatch(one -> one.agent() == Agent.CONSUL))
+                .filter(lookups -> lookups.failure().isEmpty());
+        rehearsal.errors.takeAsUsual(begin);
+    }
+}
