@@ -907,6 +907,63 @@
 
     <profiles>
         <profile>
+            <!-- Compiles the templates of a module's web pages. -->
+            <id>templates</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/src/main/jte</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>gg.jte</groupId>
+                        <artifactId>jte-maven-plugin</artifactId>
+                        <version>${jte.version}</version>
+                        <executions>
+                            <execution>
+                                <id>templates</id>
+                                <phase>process-classes</phase>
+                                <goals>
+                                    <goal>precompile</goal>
+                                </goals>
+                                <configuration>
+                                    <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+                                    <targetDirectory>${project.build.directory}/jte</targetDirectory>
+                                    <contentType>Html</contentType>
+                                    <trimControlStructures>true</trimControlStructures>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- Copies only the compiled templates that have changed. Each build compiles all templates. If it
+                                     wrote them all here, Maven would recompile every module that uses this one. -->
+                                <id>changed-templates</id>
+                                <phase>process-classes</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <copy todir="${project.build.outputDirectory}" overwrite="true">
+                                            <fileset dir="${project.build.directory}/jte">
+                                                <different targetdir="${project.build.outputDirectory}" ignoreFileTimes="true" />
+                                            </fileset>
+                                        </copy>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Adds what a public repository requires beside each jar: sources, Javadoc, and a POM with an address and a
                  licence.
                  mvn -Prelease -DskipTests -DskipScenarios -Drelease.url=https://… -Drelease.license=… package -->

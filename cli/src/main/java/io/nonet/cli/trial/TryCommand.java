@@ -28,7 +28,7 @@ import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
-import io.nonet.reports.model.RepositoryReport;
+import io.nonet.pipeline.internal.report.RepositoryReport;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.TrialOutcome;

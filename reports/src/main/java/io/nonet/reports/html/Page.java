@@ -6,7 +6,6 @@ import gg.jte.TemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import io.nonet.observe.VisibleText;
-import io.nonet.reports.model.RepositoryReport;
 import io.nonet.reports.model.RunReport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,11 +37,6 @@ public final class Page {
 
     public static String ofRuns(IndexView view) {
         return render("index.jte", Map.of("view", view, "assets", Assets.of(false)));
-    }
-
-    /** The page of a repository's jobs. It links to their runs, and so belongs in the folder of those. */
-    public static String ofRepository(RepositoryReport report) {
-        return render("repository.jte", Map.of("report", report, "assets", Assets.of(false)));
     }
 
     /**
@@ -80,7 +74,8 @@ public final class Page {
         };
     }
 
-    private static String render(String template, Map<String, Object> parameters) {
+    /** Renders a precompiled template of any module. */
+    public static String render(String template, Map<String, Object> parameters) {
         StringOutput out = new StringOutput();
         ENGINE.render(template, parameters, new EscapingOutput(out));
         return out.toString();
@@ -120,7 +115,7 @@ public final class Page {
         }
 
         /** Loads the style sheet and these scripts; with charts also the chart library's style. */
-        static Assets of(boolean charts, String... scripts) {
+        public static Assets of(boolean charts, String... scripts) {
             String style = (charts ? resource(CHART + "uPlot.min.css") : "") + resource("page.css");
             return new Assets(
                     style, Arrays.stream(scripts).map(Assets::resource).toList());

@@ -8,7 +8,7 @@ import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.Changes;
-import io.nonet.reports.model.JobFinding.Place;
+import io.nonet.pipeline.internal.report.JobFinding.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

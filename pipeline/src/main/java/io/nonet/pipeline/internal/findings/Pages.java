@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.pipeline.internal.report.RepositoryPage;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.internal.OutputFile;
@@ -7,7 +8,7 @@ import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.html.Page;
-import io.nonet.reports.model.RepositoryReport;
+import io.nonet.pipeline.internal.report.RepositoryReport;
 import io.nonet.reports.model.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public final class Pages {
         Path page = SummaryFile.JOBS.in(host.folder().resolve("runs"));
         try {
             Files.createDirectories(page.resolveSibling(""));
-            return Optional.of(OutputFile.writeDefault(page, SummaryFile.JOBS.format(), Page.ofRepository(report)));
+            return Optional.of(OutputFile.writeDefault(page, SummaryFile.JOBS.format(), RepositoryPage.write(report)));
         } catch (IOException e) {
             host.say("nonet: cannot write the report: " + FileErrors.fileAndReason(e));
             return Optional.empty();

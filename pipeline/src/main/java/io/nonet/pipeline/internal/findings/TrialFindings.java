@@ -10,7 +10,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.FindingType.Gravity;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.reports.html.Survival;
-import io.nonet.reports.model.JobFinding;
+import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.run.Ending;

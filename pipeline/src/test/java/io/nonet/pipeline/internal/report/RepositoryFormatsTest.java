@@ -1,4 +1,4 @@
-package io.nonet.reports.machine;
+package io.nonet.pipeline.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,11 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Diagnosis;
 import io.nonet.reports.html.Page;
-import io.nonet.reports.model.JobFinding;
-import io.nonet.reports.model.JobFinding.Kind;
-import io.nonet.reports.model.JobFinding.Place;
-import io.nonet.reports.model.JobReport;
-import io.nonet.reports.model.RepositoryReport;
+import io.nonet.pipeline.internal.report.JobFinding.Kind;
+import io.nonet.pipeline.internal.report.JobFinding.Place;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -70,7 +67,7 @@ class RepositoryFormatsTest {
         String outsideOfCode = RepositoryMarkdown.write(report).replaceAll("(?ms)^````$.*?^````$", "");
 
         assertThat(outsideOfCode).contains("sound").doesNotContain("<script", "](", "@d", "http://", "\n# e", "\u001b");
-        assertThat(Page.ofRepository(report)).contains("&lt;script").doesNotContain("<script", "\u001b");
+        assertThat(RepositoryPage.write(report)).contains("&lt;script").doesNotContain("<script", "\u001b");
     }
 
     @Test

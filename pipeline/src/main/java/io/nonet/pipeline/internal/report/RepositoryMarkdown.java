@@ -1,11 +1,9 @@
-package io.nonet.reports.machine;
+package io.nonet.pipeline.internal.report;
 
 import static io.nonet.reports.machine.Markdown.code;
 
-import io.nonet.reports.model.JobFinding;
-import io.nonet.reports.model.JobReport;
-import io.nonet.reports.model.JobReport.Status;
-import io.nonet.reports.model.RepositoryReport;
+import io.nonet.reports.machine.Markdown;
+import io.nonet.pipeline.internal.report.JobReport.Status;
 import io.nonet.reports.model.Words;
 import java.util.List;
 

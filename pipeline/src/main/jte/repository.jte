@@ -1,5 +1,5 @@
 @import io.nonet.reports.html.Page.Assets
-@import io.nonet.reports.model.RepositoryReport
+@import io.nonet.pipeline.internal.report.RepositoryReport
 @import io.nonet.reports.model.Words
 @param RepositoryReport report
 @param Assets assets

@@ -1,5 +1,6 @@
-package io.nonet.reports.model;
+package io.nonet.pipeline.internal.report;
 
+import io.nonet.reports.model.Words;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.internal.ProblemWords;

@@ -1,10 +1,10 @@
-package io.nonet.reports.model;
+package io.nonet.pipeline.internal.report;
 
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.reports.model.JobReport.Status;
+import io.nonet.pipeline.internal.report.JobReport.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

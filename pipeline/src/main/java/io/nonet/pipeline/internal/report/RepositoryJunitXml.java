@@ -1,9 +1,7 @@
-package io.nonet.reports.machine;
+package io.nonet.pipeline.internal.report;
 
-import io.nonet.reports.model.JobFinding;
-import io.nonet.reports.model.JobReport;
-import io.nonet.reports.model.JobReport.Status;
-import io.nonet.reports.model.RepositoryReport;
+import io.nonet.reports.machine.JunitXml;
+import io.nonet.pipeline.internal.report.JobReport.Status;
 import io.nonet.reports.model.Words;
 import java.io.StringWriter;
 import java.util.List;

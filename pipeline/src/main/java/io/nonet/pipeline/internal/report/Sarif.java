@@ -1,4 +1,4 @@
-package io.nonet.reports.machine;
+package io.nonet.pipeline.internal.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,10 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.reports.model.JobFinding;
-import io.nonet.reports.model.JobFinding.Place;
-import io.nonet.reports.model.JobReport;
-import io.nonet.reports.model.RepositoryReport;
+import io.nonet.pipeline.internal.report.JobFinding.Place;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

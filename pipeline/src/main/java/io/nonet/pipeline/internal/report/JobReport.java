@@ -1,8 +1,9 @@
-package io.nonet.reports.model;
+package io.nonet.pipeline.internal.report;
 
+import io.nonet.reports.model.Words;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
-import io.nonet.reports.model.JobFinding.Kind;
+import io.nonet.pipeline.internal.report.JobFinding.Kind;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
