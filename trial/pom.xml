@@ -25,6 +25,10 @@
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
+            <artifactId>nonet-reports</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
             <artifactId>nonet-jobs</artifactId>
         </dependency>
         <dependency>

@@ -1,4 +1,4 @@
-@import io.nonet.observe.internal.ProblemWords
+@import io.nonet.reports.model.ProblemWords
 @import io.nonet.reports.html.Survival
 @import io.nonet.reports.model.RunReport
 @import io.nonet.reports.model.Words

@@ -3,8 +3,8 @@ package io.nonet.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.internal.FindingType;
-import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.finding.FindingType.Gravity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

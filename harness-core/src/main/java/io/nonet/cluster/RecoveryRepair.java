@@ -5,7 +5,7 @@ import static io.nonet.client.internal.JsonNodes.valuesOf;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.Repair;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class RecoveryRepair implements Runnable {
         }
         Notes.add(
                 cluster.timeline(),
-                FindingType.NEEDED_HELP,
+                NoteType.NEEDED_HELP,
                 "%s did not heal by itself within %d s: %s."
                         .formatted(
                                 gossip.system().agent().title(),

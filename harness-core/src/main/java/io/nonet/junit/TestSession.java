@@ -7,6 +7,7 @@ import io.nonet.cluster.internal.LateChecks;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.Repair;
 import java.util.List;
@@ -60,11 +61,9 @@ final class TestSession implements AutoCloseable {
     }
 
     private static void requireNoGap(List<Finding> notes) {
-        Verdict verdict = Notes.verdict(Verdict.PASSED, notes);
-        if (verdict != Verdict.PASSED) {
-            throw new NotPassed(
-                    verdict,
-                    notes.stream().filter(Notes::isGap).map(Finding::text).collect(Collectors.joining("\n")));
+        List<String> gaps = notes.stream().filter(note -> NoteType.of(note.id()).isGap()).map(Finding::text).toList();
+        if (!gaps.isEmpty()) {
+            throw new NotPassed(Verdict.INCONCLUSIVE, String.join("\n", gaps));
         }
     }
 

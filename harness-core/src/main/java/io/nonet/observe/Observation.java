@@ -650,6 +650,11 @@ public sealed interface Observation {
             return details.map(Details::findings).orElse(List.of());
         }
 
+        /** Whether it has a finding with this id. */
+        public boolean has(String findingId) {
+            return findings().stream().anyMatch(finding -> finding.is(findingId));
+        }
+
         /** Whether the job came back, but no request and no check showed that it works. */
         public boolean cameBackUnchecked() {
             return verdict == Verdict.INCONCLUSIVE
@@ -802,6 +807,11 @@ public sealed interface Observation {
                 requireNonNull(duration, "duration");
                 requireNonNull(location, "location");
                 requireNonNull(subject, "subject");
+            }
+
+            /** Whether it has this id, such as {@code outage}. */
+            public boolean is(String id) {
+                return this.id.equals(id);
             }
         }
 

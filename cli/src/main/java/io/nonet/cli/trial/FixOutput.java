@@ -8,7 +8,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.reports.html.Survival;
 import io.nonet.trial.internal.fix.FoundChanges;
 import io.nonet.trial.internal.fix.FoundChanges.Decision;

@@ -6,7 +6,7 @@ import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
-import io.nonet.observe.internal.ProblemWords;
+import io.nonet.reports.model.ProblemWords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.VisibleText;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.reports.machine.DiagnosisJson;

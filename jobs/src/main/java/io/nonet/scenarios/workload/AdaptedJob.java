@@ -19,7 +19,7 @@ import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.JobSecrets;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
@@ -187,7 +187,7 @@ public record AdaptedJob(
                         fitted,
                         new Substitutes(false, madeUp, notChecked)
                                 .and(NewerJob.substitutes(newer, needs))
-                                .and(Substitutes.ofGaps(FindingType.SETTING_LEFT_OUT, gaps)),
+                                .and(Substitutes.ofGaps(NoteType.SETTING_LEFT_OUT, gaps)),
                         unset,
                         JobModel.of(fitted, file.name(), file.hcl()),
                         fitted,
@@ -254,7 +254,7 @@ public record AdaptedJob(
                 editor.spec(),
                 Substitutes.of(madeUp)
                         .and(Substitutes.ofGaps(
-                                FindingType.NOT_RENDERED,
+                                NoteType.NOT_RENDERED,
                                 TemplateSigns.doubt(model).stream().toList())));
     }
 

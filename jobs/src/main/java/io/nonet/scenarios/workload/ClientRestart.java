@@ -11,7 +11,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.jobs.internal.ClientAgent;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
@@ -51,7 +51,7 @@ final class ClientRestart {
         String settingsId = UUID.randomUUID().toString();
         Optional<DockerLogin> login = registry.login().map(DockerLogin::read);
         login.flatMap(DockerLogin::warning)
-                .ifPresent(text -> Notes.add(cluster.timeline(), FindingType.PROVIDED, text));
+                .ifPresent(text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text));
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
         Parallel.forEach(clients, client -> configure(cluster, Machine.of(cluster, client), registry, files));

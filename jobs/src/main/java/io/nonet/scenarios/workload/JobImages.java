@@ -19,7 +19,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.Variables;
 import io.nonet.jobs.internal.standin.StandIns;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Driver;
 import java.util.HashMap;
@@ -139,7 +139,7 @@ final class JobImages {
     private void warnOfPull(TaskBlock task, String reason) {
         Notes.add(
                 cluster.timeline(),
-                FindingType.PROVIDED,
+                NoteType.PROVIDED,
                 file.name() + ": each client will pull the image of task " + task.name() + " by itself, because "
                         + reason + ".");
     }

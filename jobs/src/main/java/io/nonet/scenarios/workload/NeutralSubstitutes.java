@@ -8,7 +8,7 @@ import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class NeutralSubstitutes {
                         needs,
                         editor.spec(),
                         Substitutes.ofGaps(
-                                FindingType.SETTING_LEFT_OUT,
+                                NoteType.SETTING_LEFT_OUT,
                                 List.of(
                                         "Whether your clients suit the job depends on a variable without a value. Give it one with --var.")));
     }

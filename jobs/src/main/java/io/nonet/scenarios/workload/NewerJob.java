@@ -18,7 +18,7 @@ import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.template.TemplateSyntax;
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
@@ -166,7 +166,7 @@ final class NewerJob {
                 .ifPresent(version -> words(uses, use -> use.treatment() == Treatment.CAVEAT)
                         .forEach(setting -> gaps.add("Nonet leaves out " + setting + ", which needs a newer Nomad. "
                                 + PlaceholderTexts.versionChoice(version) + ".")));
-        return Substitutes.of(madeUp).and(Substitutes.ofGaps(FindingType.SETTING_LEFT_OUT, gaps));
+        return Substitutes.of(madeUp).and(Substitutes.ofGaps(NoteType.SETTING_LEFT_OUT, gaps));
     }
 
     /** Each setting once, with its lines. */

@@ -16,7 +16,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
@@ -122,7 +122,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         requireDrivers(cluster, file, job.model());
         OwnArtifacts.provide(cluster, job);
         JobSpec spec = ClientProperties.redirect(
-                fitToVersion(topology, job, text -> Notes.add(cluster.timeline(), FindingType.PROVIDED, text)),
+                fitToVersion(topology, job, text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text)),
                 topology);
         Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec, data));
         JobVolumes volumes = JobVolumes.provide(cluster, job, together, data);
@@ -225,7 +225,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         }
         eachWarning(plan.warnings())
                 .forEach(warning ->
-                        Notes.add(cluster.timeline(), FindingType.PROVIDED, file.name() + ": Nomad warns: " + warning));
+                        Notes.add(cluster.timeline(), NoteType.PROVIDED, file.name() + ": Nomad warns: " + warning));
         if (job.model().isParent()) {
             // Nomad places only the jobs that it launches from this one, so plan it as one of them.
             plan = JobParser.of(file)

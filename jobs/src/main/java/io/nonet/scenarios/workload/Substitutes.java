@@ -1,7 +1,7 @@
 package io.nonet.scenarios.workload;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -47,9 +47,9 @@ public record Substitutes(boolean standIns, List<String> madeUp, List<String> no
                         .toList());
     }
 
-    static Substitutes ofGaps(FindingType type, List<String> texts) {
+    static Substitutes ofGaps(NoteType type, List<String> texts) {
         return new Substitutes(
-                false, List.of(), List.of(), texts.stream().map(type::finding).toList());
+                false, List.of(), List.of(), texts.stream().map(type::note).toList());
     }
 
     static Substitutes of(List<String> madeUp) {

@@ -18,7 +18,7 @@ import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.topology.config.MachineFile;
 import java.time.Duration;
@@ -103,7 +103,7 @@ final class VaultSetUp {
         if (read.keyValueVersion() == 1 && secret.version() == 2) {
             Notes.add(
                     cluster.timeline(),
-                    FindingType.PROVIDED,
+                    NoteType.PROVIDED,
                     job.file().name() + ": a template reads " + secret
                             + " by .Data.KEY, but that engine has version 2, which needs .Data.data.KEY.");
         }
@@ -189,7 +189,7 @@ final class VaultSetUp {
             if (engines.find(path).isEmpty()) {
                 Notes.add(
                         cluster.timeline(),
-                        FindingType.PROVIDED,
+                        NoteType.PROVIDED,
                         "The secret " + path + " is left out for job "
                                 + job.spec().id() + ": no engine of type key-value has its path.");
             }

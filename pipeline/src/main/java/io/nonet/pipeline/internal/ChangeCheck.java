@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal;
 
 import io.nonet.docker.LoneMachine;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.topology.Topology;

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -60,7 +59,7 @@ public record DependencyGraph(List<Box> boxes, List<Arrow> arrows) {
                         .add(result.disturbance().replace("-dependency", "") + ": "
                                 + (finding.kind().equals(Finding.FAILURE)
                                         ? "no"
-                                        : FindingType.DEPENDENCY.matches(finding) ? "yes" : "?")))));
+                                        : finding.is("dependency") ? "yes" : "?")))));
         Map<String, Box> boxes = new LinkedHashMap<>();
         verdicts.keySet().forEach(call -> place(call.to(), verdicts.keySet(), boxes, new HashSet<>()));
         List<Arrow> arrows = new ArrayList<>();

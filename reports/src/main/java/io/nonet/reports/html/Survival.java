@@ -8,7 +8,6 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.TrialClaims;
 import io.nonet.reports.model.TrialSummary;
@@ -36,8 +35,8 @@ public final class Survival {
     private static final String ALL_JOBS = "all";
     private static final String NONE = "–";
 
-    private static final List<FindingType> LEADING =
-            List.of(FindingType.PLAN, FindingType.BAD_RELEASE, FindingType.DOWNTIME, FindingType.WRITES);
+    private static final List<String> LEADING =
+            List.of("plan", "bad-release", "downtime", "writes");
 
     private Survival() {}
 
@@ -51,7 +50,7 @@ public final class Survival {
             case PASSED -> "yes";
             case FAILED -> "no";
             default ->
-                tried.cameBackUnchecked() ? "not checked" : FindingType.SKIPPED.isIn(tried) ? "skipped" : "not shown";
+                tried.cameBackUnchecked() ? "not checked" : tried.has("skipped") ? "skipped" : "not shown";
         };
     }
 
@@ -145,7 +144,7 @@ public final class Survival {
 
     /** What a reader wants first: how the single instances fared, why they were down for so long, and whether the writes are there. */
     public static List<String> lead(JobTried tried) {
-        return Stream.concat(singles(tried).stream(), LEADING.stream().flatMap(type -> notes(tried, type::matches)))
+        return Stream.concat(singles(tried).stream(), LEADING.stream().flatMap(id -> notes(tried, note -> note.is(id))))
                 .toList();
     }
 
@@ -161,7 +160,7 @@ public final class Survival {
 
     /** The other notes that the reason does not have. */
     public static List<String> remarks(JobTried tried) {
-        return notes(tried, note -> LEADING.stream().noneMatch(type -> type.matches(note)))
+        return notes(tried, note -> !LEADING.contains(note.id()))
                 .toList();
     }
 
@@ -228,7 +227,7 @@ public final class Survival {
         boolean wasNeverAway = tried.requests().orElse(0) > 0
                 && tried.failedRequests().orElse(0) == 0
                 && tried.backAfter().isPresent()
-                && !FindingType.OUTAGE.isIn(tried)
+                && !tried.has("outage")
                 && all(List.of(tried), Details::singles).stream()
                         .allMatch(single -> single.downFor().isZero());
         return wasNeverAway ? "not down" : seconds(tried.backAfter());

@@ -11,7 +11,7 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Observation.JobTried.Subject;
-import io.nonet.observe.internal.ProblemWords;
+import io.nonet.reports.model.ProblemWords;
 import io.nonet.reports.model.Words;
 import java.time.Duration;
 import java.util.List;

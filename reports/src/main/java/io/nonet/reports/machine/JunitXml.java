@@ -181,7 +181,7 @@ public final class JunitXml {
     }
 
     /** Makes control characters visible: XML 1.0 does not allow most of them, not even escaped. */
-    static String visible(String untrusted) {
+    public static String visible(String untrusted) {
         // The only other characters that XML does not allow: https://www.w3.org/TR/xml/#charsets.
         return VisibleText.ofLines(untrusted).replaceAll("[\uFFFE\uFFFF]", "\uFFFD");
     }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class Markdown {
     /** Enough for its changes. */
-    static final int LINES_OF_A_PROBLEM = 80;
+    public static final int LINES_OF_A_PROBLEM = 80;
 
     private static final int MAX_LINES = 12;
     private static final Pattern FENCE = Pattern.compile("`+");
@@ -190,7 +190,7 @@ public final class Markdown {
     }
 
     /** Escapes untrusted text: it has no markup, mentions or line breaks. */
-    static String text(String untrusted) {
+    public static String text(String untrusted) {
         return VisibleText.of(untrusted.replaceAll("\\s|\\R", " "))
                 .replaceAll("\\p{javaWhitespace}", " ")
                 .replaceAll("[\\\\`*_{}\\[\\]()#+!|~]", "\\\\$0")
@@ -201,13 +201,13 @@ public final class Markdown {
     }
 
     /** Untrusted text as code, in more backticks than it contains in a row. */
-    static String code(String untrusted) {
+    public static String code(String untrusted) {
         String line = VisibleText.of(untrusted.replaceAll("\\s|\\R", " "));
         String fence = fence(line, 1);
         return fence + " " + line + " " + fence;
     }
 
-    static String block(String untrusted, int mostLines) {
+    public static String block(String untrusted, int mostLines) {
         String fence = fence(untrusted, 3);
         long more = untrusted.lines().count() - mostLines;
         String end = more > 0 ? "\n… and " + more + (more == 1 ? " more line\n" : " more lines\n") : "\n";

@@ -8,7 +8,6 @@ import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.ProblemWords;
 import io.nonet.observe.internal.Repair;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;

@@ -3,7 +3,6 @@ package io.nonet.reports.model;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public record RehearsalSummary(
                         run.ending().reason(),
                         run.tried(),
                         others,
-                        run.tried().stream().anyMatch(FindingType.STAND_INS::isIn)))
+                        run.tried().stream().anyMatch(one -> one.has("stand-ins"))))
                 .filter(summary -> !summary.round(CHANGE).isEmpty() || summary.isRefusedChange());
     }
 
@@ -79,7 +78,7 @@ public record RehearsalSummary(
     }
 
     private boolean isRefusedChange() {
-        return otherFindings.stream().anyMatch(FindingType.UNSAFE_CHANGE::matches);
+        return otherFindings.stream().anyMatch(finding -> finding.is("unsafe-change"));
     }
 
     /** Why the change is not safe, with the settings behind that, or why this is not known. Empty if only the way back has a problem. */
@@ -93,11 +92,11 @@ public record RehearsalSummary(
     public List<String> details() {
         List<JobTried> change = round(CHANGE);
         List<JobTried> back = round(WAY_BACK);
-        List<String> texts = new ArrayList<>(notes(change, FindingType.CHANGE));
-        notes(change, FindingType.NOT_REHEARSED).stream()
+        List<String> texts = new ArrayList<>(notes(change, "change"));
+        notes(change, "not-rehearsed").stream()
                 .filter(gap -> !problem().orElse("").contains(gap))
                 .forEach(texts::add);
-        texts.addAll(notes(change, FindingType.FAILS_ANYWAY));
+        texts.addAll(notes(change, "fails-anyway"));
         if (!back.isEmpty()) {
             String failed = back.stream().anyMatch(one -> one.verdict() == Verdict.FAILED)
                     ? "it does not work. "
@@ -105,8 +104,8 @@ public record RehearsalSummary(
             texts.add("Going back: "
                     + problem(back)
                             .map(failed::concat)
-                            .orElseGet(() -> "it works. " + String.join(" ", notes(back, FindingType.CHANGE)) + " "
-                                    + String.join(" ", notes(back, FindingType.WAY_BACK)))
+                            .orElseGet(() -> "it works. " + String.join(" ", notes(back, "change")) + " "
+                                    + String.join(" ", notes(back, "way-back")))
                             .strip());
         }
         return texts;
@@ -119,7 +118,7 @@ public record RehearsalSummary(
     }
 
     private static Stream<Runbook> runbook(String title, List<JobTried> round) {
-        return notes(round, FindingType.RUNBOOK).stream()
+        return notes(round, "runbook").stream()
                 .map(text -> new Runbook(
                         title,
                         text.lines()
@@ -137,16 +136,16 @@ public record RehearsalSummary(
         return round.stream()
                 .filter(one -> one.verdict() != Verdict.PASSED)
                 .findFirst()
-                .map(first -> Stream.of(FindingType.UNSAFE_CHANGE, FindingType.NO_WAY_BACK)
-                        .flatMap(type -> notes(round, type).stream())
+                .map(first -> Stream.of("unsafe-change", "no-way-back")
+                        .flatMap(id -> notes(round, id).stream())
                         .findFirst()
                         .orElse(first.reason()));
     }
 
-    private static List<String> notes(List<JobTried> round, FindingType type) {
+    private static List<String> notes(List<JobTried> round, String id) {
         return round.stream()
                 .flatMap(one -> one.findings().stream())
-                .filter(type::matches)
+                .filter(finding -> finding.is(id))
                 .map(Finding::text)
                 .distinct()
                 .toList();

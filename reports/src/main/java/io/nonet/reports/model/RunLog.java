@@ -29,7 +29,6 @@ import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Observation.Unknown;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.ProblemWords;
 import io.nonet.reports.model.RunReport.Entry;
 import io.nonet.reports.model.RunReport.Entry.Kind;
 import io.nonet.reports.model.RunReport.Failure;

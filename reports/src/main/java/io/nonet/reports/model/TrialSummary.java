@@ -2,7 +2,6 @@ package io.nonet.reports.model;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class TrialSummary {
         if (passed == 0) {
             return "nothing shows whether " + jobs(tried) + " can survive " + all;
         }
-        String survivors = tried.stream().anyMatch(FindingType.STAND_INS::isIn)
+        String survivors = tried.stream().anyMatch(one -> one.has("stand-ins"))
                 ? "the stand-ins of " + jobs(tried) + " survived "
                 : jobs(tried) + " passed ";
         if (passed == 2 && rounds.size() == 2) {

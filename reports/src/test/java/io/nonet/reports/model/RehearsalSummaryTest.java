@@ -7,7 +7,6 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.TestingRun;
 import io.nonet.reports.html.Page;
 import io.nonet.reports.model.Lane.Bar;
@@ -27,10 +26,10 @@ class RehearsalSummaryTest {
     @TempDir
     private Path folder;
 
-    private static JobTried round(String label, Optional<FindingType> failure) {
+    private static JobTried round(String label, Optional<String> failure) {
         List<Finding> findings = new ArrayList<>(List.of(new Finding(
-                FindingType.RUNBOOK.id(), Finding.NOTE, "1. restart <a>\n2. start anew", Optional.empty())));
-        failure.ifPresent(type -> findings.add(new Finding(type.id(), Finding.FAILURE, FAILURE, Optional.empty())));
+                "runbook", Finding.NOTE, "1. restart <a>\n2. start anew", Optional.empty())));
+        failure.ifPresent(id -> findings.add(new Finding(id, Finding.FAILURE, FAILURE, Optional.empty())));
         return new JobTried(
                 label,
                 failure.isPresent() ? Verdict.FAILED : Verdict.PASSED,
@@ -45,7 +44,7 @@ class RehearsalSummaryTest {
     }
 
     /** The same step is taken without the change, with it, and on the way back. */
-    private RunReport rehearse(Verdict verdict, Optional<FindingType> ofChange, Optional<FindingType> ofWayBack) {
+    private RunReport rehearse(Verdict verdict, Optional<String> ofChange, Optional<String> ofWayBack) {
         Step step = Step.finished("start anew", Duration.ofSeconds(1));
         return RunReader.read(new TestingRun("rehearse-web")
                 .at(2, step)
@@ -74,7 +73,7 @@ class RehearsalSummaryTest {
 
     @Test
     void aChangeThatIsNotSafeIsBlamedWithItsLineAndItsStep() {
-        RunReport run = rehearse(Verdict.FAILED, Optional.of(FindingType.UNSAFE_CHANGE), Optional.empty());
+        RunReport run = rehearse(Verdict.FAILED, Optional.of("unsafe-change"), Optional.empty());
 
         assertThat(steps(run)).containsExactly(Tone.DONE, Tone.FAILED, Tone.DONE);
         assertThat(failedSteps(run)).containsExactly(Optional.of(2), Optional.empty());
@@ -86,7 +85,7 @@ class RehearsalSummaryTest {
 
     @Test
     void aWayBackThatFailsHasItsOwnStepMarked() {
-        RunReport run = rehearse(Verdict.FAILED, Optional.empty(), Optional.of(FindingType.NO_WAY_BACK));
+        RunReport run = rehearse(Verdict.FAILED, Optional.empty(), Optional.of("no-way-back"));
 
         assertThat(steps(run)).containsExactly(Tone.DONE, Tone.DONE, Tone.FAILED);
         assertThat(failedSteps(run)).containsExactly(Optional.empty(), Optional.of(2));

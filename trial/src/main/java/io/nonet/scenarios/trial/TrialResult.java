@@ -8,8 +8,9 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Notes;
-import io.nonet.observe.internal.ProblemWords;
+import io.nonet.reports.model.ProblemWords;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -34,7 +35,7 @@ public record TrialResult(
         List<Finding> otherFindings,
         Diagnosis diagnosis) {
     public TrialResult {
-        verdict = Notes.verdict(requireNonNull(verdict, "verdict"), otherFindings);
+        verdict = FindingType.verdict(requireNonNull(verdict, "verdict"), otherFindings);
         requireNonNull(reason, "reason");
         disturbances = List.copyOf(disturbances);
         warnings = List.copyOf(warnings);

@@ -16,7 +16,7 @@ import io.nonet.docker.internal.RegistryLogins;
 import io.nonet.docker.internal.StoreVolume;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Driver;
 import java.time.Duration;
@@ -348,7 +348,7 @@ public final class ClusterImages {
         if (!image.architecture().isEmpty() && !image.architecture().equals(architecture)) {
             Notes.add(
                     cluster.timeline(),
-                    FindingType.PROVIDED,
+                    NoteType.PROVIDED,
                     "The image " + name + " is for " + image.architecture() + ", and the clients have " + architecture
                             + ". If it is emulated, its tasks are slower than in production.");
         }

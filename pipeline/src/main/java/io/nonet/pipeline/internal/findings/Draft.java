@@ -8,7 +8,7 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.pipeline.internal.report.JobFinding;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobEntry;

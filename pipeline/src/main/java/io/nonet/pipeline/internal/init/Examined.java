@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.init;
 
 import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

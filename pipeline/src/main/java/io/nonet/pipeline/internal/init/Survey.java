@@ -10,7 +10,7 @@ import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.junit.Story;
 import io.nonet.observe.VisibleText;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;

@@ -16,7 +16,7 @@ import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.findings.CommandReport;

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
@@ -18,6 +17,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.scenarios.workload.SharedVariables;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.KnownGoodJob;
 import io.nonet.trial.internal.run.TrialRequest;

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.read;
 
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** The end of a job before Nomad has seen it. The other jobs go on. */
 public final class Refusal extends RuntimeException {

@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.report;
 import io.nonet.reports.model.Words;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.internal.ProblemWords;
+import io.nonet.reports.model.ProblemWords;
 import java.util.List;
 import java.util.Optional;
 

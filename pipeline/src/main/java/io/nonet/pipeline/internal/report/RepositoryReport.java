@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.report;
 
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.pipeline.internal.report.JobReport.Status;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
         }
         return open.stream().anyMatch(FindingType.UNSUPPORTED::matches)
                 ? Verdict.UNSUPPORTED
-                : Notes.verdict(Verdict.PASSED, open);
+                : FindingType.verdict(Verdict.PASSED, open);
     }
 
     /** Each thing that the result does not cover, after its jobs or their number. Those of most jobs come first. */

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.repository;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Setting.Given;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;

@@ -5,7 +5,7 @@ import io.nonet.jobs.internal.settings.Key.Shape;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Setting.Given;
 import io.nonet.jobs.internal.settings.Setting.Source;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.NearestWord;
 import io.nonet.topology.TopologyException;

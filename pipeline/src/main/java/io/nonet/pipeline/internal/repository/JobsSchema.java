@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Key.Shape;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.repository.Accepted;
 import java.util.ArrayList;
 import java.util.List;

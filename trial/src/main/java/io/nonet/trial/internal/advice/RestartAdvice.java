@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Edit;
-import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;

@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.ServiceProbe;

@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.diagnosis;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.AdviceKind;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.AdviceKind;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.Optional;
 
 /**

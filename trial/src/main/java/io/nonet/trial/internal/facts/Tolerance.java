@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.facts;
 
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.fix;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
-import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.finding.FindingType.Gravity;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.function.BinaryOperator;

@@ -5,7 +5,7 @@ import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.fix.FoundChanges.Decision;
 import io.nonet.trial.internal.fix.FoundChanges.Fate;

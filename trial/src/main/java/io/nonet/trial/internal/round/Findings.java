@@ -10,7 +10,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Observation.JobTried.Subject;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

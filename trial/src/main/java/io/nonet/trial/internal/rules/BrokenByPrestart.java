@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.OLD_VERSION_BROKEN;
+import static io.nonet.trial.internal.finding.FindingType.OLD_VERSION_BROKEN;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.scenarios.workload.Answered;

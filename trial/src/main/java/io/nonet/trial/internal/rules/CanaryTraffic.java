@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.CANARY_UNUSED;
-import static io.nonet.observe.internal.FindingType.CANARY_USED;
+import static io.nonet.trial.internal.finding.FindingType.CANARY_UNUSED;
+import static io.nonet.trial.internal.finding.FindingType.CANARY_USED;
 
 import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;

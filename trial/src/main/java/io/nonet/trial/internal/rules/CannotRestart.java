@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.CANNOT_RESTART;
+import static io.nonet.trial.internal.finding.FindingType.CANNOT_RESTART;
 import static io.nonet.trial.internal.round.DisturbanceEffect.KILLS_TASK;
 
 import io.nonet.jobs.internal.model.EventType;

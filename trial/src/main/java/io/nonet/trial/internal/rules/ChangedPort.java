@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.CHANGED_PORT;
+import static io.nonet.trial.internal.finding.FindingType.CHANGED_PORT;
 import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
 import io.nonet.jobs.internal.model.PortBlock;

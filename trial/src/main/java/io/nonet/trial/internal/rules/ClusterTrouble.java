@@ -1,22 +1,22 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.CHANGED_PORT;
-import static io.nonet.observe.internal.FindingType.CHECK_FAILED;
-import static io.nonet.observe.internal.FindingType.DEPENDENCY;
-import static io.nonet.observe.internal.FindingType.FAILED_REQUESTS;
-import static io.nonet.observe.internal.FindingType.GIVEN_UP;
-import static io.nonet.observe.internal.FindingType.HANGS;
-import static io.nonet.observe.internal.FindingType.NOT_BACK;
-import static io.nonet.observe.internal.FindingType.OUTAGE;
-import static io.nonet.observe.internal.FindingType.REMOVED_SERVICE;
-import static io.nonet.observe.internal.FindingType.TEMPLATE_GAVE_UP;
+import static io.nonet.trial.internal.finding.FindingType.CHANGED_PORT;
+import static io.nonet.trial.internal.finding.FindingType.CHECK_FAILED;
+import static io.nonet.trial.internal.finding.FindingType.DEPENDENCY;
+import static io.nonet.trial.internal.finding.FindingType.FAILED_REQUESTS;
+import static io.nonet.trial.internal.finding.FindingType.GIVEN_UP;
+import static io.nonet.trial.internal.finding.FindingType.HANGS;
+import static io.nonet.trial.internal.finding.FindingType.NOT_BACK;
+import static io.nonet.trial.internal.finding.FindingType.OUTAGE;
+import static io.nonet.trial.internal.finding.FindingType.REMOVED_SERVICE;
+import static io.nonet.trial.internal.finding.FindingType.TEMPLATE_GAVE_UP;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.CalmRound;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.ReleaseFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.JobRecord;

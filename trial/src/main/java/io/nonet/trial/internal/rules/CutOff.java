@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.CUT_OFF;
+import static io.nonet.trial.internal.finding.FindingType.CUT_OFF;
 
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.advice.ShutdownDelay;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.DEPENDENCY;
-import static io.nonet.observe.internal.FindingType.NOT_SHOWN;
-import static io.nonet.observe.internal.FindingType.WAITS_FOR_DEPENDENCY;
+import static io.nonet.trial.internal.finding.FindingType.DEPENDENCY;
+import static io.nonet.trial.internal.finding.FindingType.NOT_SHOWN;
+import static io.nonet.trial.internal.finding.FindingType.WAITS_FOR_DEPENDENCY;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried;

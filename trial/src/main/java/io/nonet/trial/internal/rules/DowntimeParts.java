@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.DOWNTIME;
+import static io.nonet.trial.internal.finding.FindingType.DOWNTIME;
 
 import io.nonet.trial.internal.facts.Downtime;
 import io.nonet.trial.internal.facts.GroupFacts;

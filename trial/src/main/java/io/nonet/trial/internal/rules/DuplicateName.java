@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.DUPLICATE_NAME;
+import static io.nonet.trial.internal.finding.FindingType.DUPLICATE_NAME;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.trial.internal.facts.JobFacts;

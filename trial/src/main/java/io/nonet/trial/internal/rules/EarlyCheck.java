@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.EARLY_CHECK;
+import static io.nonet.trial.internal.finding.FindingType.EARLY_CHECK;
 
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Phrases;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.ENDED_BY_SIGNAL;
+import static io.nonet.trial.internal.finding.FindingType.ENDED_BY_SIGNAL;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.TaskEvent;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.CHECK_FAILED;
-import static io.nonet.observe.internal.FindingType.NOT_SHOWN;
+import static io.nonet.trial.internal.finding.FindingType.CHECK_FAILED;
+import static io.nonet.trial.internal.finding.FindingType.NOT_SHOWN;
 
 import io.nonet.trial.internal.facts.CheckFacts;
 import io.nonet.trial.internal.facts.JobFacts;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.PHASES;
+import static io.nonet.trial.internal.finding.FindingType.PHASES;
 
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.facts.JobFacts;

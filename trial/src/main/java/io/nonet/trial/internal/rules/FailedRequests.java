@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.FAILED_REQUESTS;
+import static io.nonet.trial.internal.finding.FindingType.FAILED_REQUESTS;
 
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Requests;

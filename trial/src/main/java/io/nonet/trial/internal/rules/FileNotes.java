@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.SCALED_COUNT;
-import static io.nonet.observe.internal.FindingType.STALE_VALUE;
+import static io.nonet.trial.internal.finding.FindingType.SCALED_COUNT;
+import static io.nonet.trial.internal.finding.FindingType.STALE_VALUE;
 import static io.nonet.trial.internal.round.DisturbanceEffect.UPDATES;
 
 import io.nonet.jobs.internal.model.GroupBlock;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.GROUPS_ON_ONE_CLIENT;
+import static io.nonet.trial.internal.finding.FindingType.GROUPS_ON_ONE_CLIENT;
 import static io.nonet.trial.internal.round.DisturbanceEffect.HITS_CLIENT;
 
 import io.nonet.trial.internal.facts.GroupFacts;

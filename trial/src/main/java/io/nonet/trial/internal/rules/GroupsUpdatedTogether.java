@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.GROUPS_UPDATED_TOGETHER;
+import static io.nonet.trial.internal.finding.FindingType.GROUPS_UPDATED_TOGETHER;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Group;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.HANGS;
-import static io.nonet.observe.internal.FindingType.RESTARTS;
-import static io.nonet.observe.internal.FindingType.UNWATCHED_TASK;
+import static io.nonet.trial.internal.finding.FindingType.HANGS;
+import static io.nonet.trial.internal.finding.FindingType.RESTARTS;
+import static io.nonet.trial.internal.finding.FindingType.UNWATCHED_TASK;
 
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.RestartAdvice;
 import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation.Hung;
 import io.nonet.trial.internal.round.Phrases;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.BAD_RELEASE_ACCEPTED;
-import static io.nonet.observe.internal.FindingType.NOT_REVERTED;
+import static io.nonet.trial.internal.finding.FindingType.BAD_RELEASE_ACCEPTED;
+import static io.nonet.trial.internal.finding.FindingType.NOT_REVERTED;
 
 import io.nonet.trial.internal.facts.ReleaseFacts;
 import io.nonet.trial.internal.round.BadRelease.Outcome;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.IGNORED_STOP_SIGNAL;
+import static io.nonet.trial.internal.finding.FindingType.IGNORED_STOP_SIGNAL;
 import static io.nonet.trial.internal.round.DisturbanceEffect.FREEZES_TASK;
 
 import io.nonet.trial.internal.facts.GroupFacts;

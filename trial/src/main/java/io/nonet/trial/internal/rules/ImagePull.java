@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.IMAGE_PULL;
+import static io.nonet.trial.internal.finding.FindingType.IMAGE_PULL;
 
 import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.EventType;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.KEPT_CONNECTIONS;
+import static io.nonet.trial.internal.finding.FindingType.KEPT_CONNECTIONS;
 
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.KeptConnection;

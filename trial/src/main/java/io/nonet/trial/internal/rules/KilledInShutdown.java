@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.KILLED_IN_SHUTDOWN;
+import static io.nonet.trial.internal.finding.FindingType.KILLED_IN_SHUTDOWN;
 import static io.nonet.trial.internal.round.DisturbanceEffect.CHANGES_FILE;
 
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.AdviceKind;
 
 /** A task was killed while it shut down, and its replacement has crashed. It must follow {@link TaskEnded}, which finds the crash. */
 final class KilledInShutdown implements Rule<GroupFacts> {

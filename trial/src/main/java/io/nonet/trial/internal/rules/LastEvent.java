@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.LAST_EVENT;
+import static io.nonet.trial.internal.finding.FindingType.LAST_EVENT;
 import static io.nonet.trial.internal.round.DisturbanceEffect.BREAKS_RELEASE;
 
 import io.nonet.trial.internal.facts.GroupFacts;

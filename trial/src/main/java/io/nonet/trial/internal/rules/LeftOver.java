@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.LEFT_OVER;
+import static io.nonet.trial.internal.finding.FindingType.LEFT_OVER;
 
 import io.nonet.trial.internal.facts.JobFacts;
 

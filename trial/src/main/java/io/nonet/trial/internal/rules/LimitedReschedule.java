@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.advice.RestartAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;

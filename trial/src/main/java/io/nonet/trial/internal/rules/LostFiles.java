@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.DATA_LEFT_BEHIND;
-import static io.nonet.observe.internal.FindingType.DATA_NOT_USED;
-import static io.nonet.observe.internal.FindingType.DATA_SHRUNK;
+import static io.nonet.trial.internal.finding.FindingType.DATA_LEFT_BEHIND;
+import static io.nonet.trial.internal.finding.FindingType.DATA_NOT_USED;
+import static io.nonet.trial.internal.finding.FindingType.DATA_SHRUNK;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.DataLoss;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.facts.GroupData.Evidence;

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.rules;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.TemplateAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.TaskEvent;

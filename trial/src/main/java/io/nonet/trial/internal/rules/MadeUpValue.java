@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.NOT_SHOWN;
+import static io.nonet.trial.internal.finding.FindingType.NOT_SHOWN;
 import static io.nonet.trial.internal.round.DisturbanceEffect.MAKES_UP_VALUES;
 
 import io.nonet.trial.internal.facts.JobFacts;

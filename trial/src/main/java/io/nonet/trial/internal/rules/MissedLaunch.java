@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.MISSED_LAUNCH;
-import static io.nonet.observe.internal.FindingType.RUNS;
+import static io.nonet.trial.internal.finding.FindingType.MISSED_LAUNCH;
+import static io.nonet.trial.internal.finding.FindingType.RUNS;
 
 import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.JobObservation.Launches;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.MISSING_SERVICE;
+import static io.nonet.trial.internal.finding.FindingType.MISSING_SERVICE;
 
 import io.nonet.trial.internal.facts.JobFacts;
 

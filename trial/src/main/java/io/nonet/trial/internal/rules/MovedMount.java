@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.DisturbanceEffect;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.REPLACED;
+import static io.nonet.trial.internal.finding.FindingType.REPLACED;
 
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Kind;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.DATA_STAYS;
+import static io.nonet.trial.internal.finding.FindingType.DATA_STAYS;
 
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.DataAdvice;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;

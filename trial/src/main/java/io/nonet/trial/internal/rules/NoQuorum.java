@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.NO_QUORUM;
+import static io.nonet.trial.internal.finding.FindingType.NO_QUORUM;
 
 import io.nonet.trial.internal.facts.StoreFacts;
 import io.nonet.trial.internal.round.RoundRecord;

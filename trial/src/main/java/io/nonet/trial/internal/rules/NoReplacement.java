@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation;
 

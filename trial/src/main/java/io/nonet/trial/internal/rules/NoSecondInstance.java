@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.ServiceFacts;
 
 /** A server that Nonet knows got no records. It may take connections while it serves nobody, and lose all that it has. */

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Limits;

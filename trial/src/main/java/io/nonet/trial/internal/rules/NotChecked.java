@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.NOT_CHECKED;
+import static io.nonet.trial.internal.finding.FindingType.NOT_CHECKED;
 
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.ServiceProbe;

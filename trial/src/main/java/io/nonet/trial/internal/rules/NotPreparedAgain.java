@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.NOT_PREPARED_AGAIN;
+import static io.nonet.trial.internal.finding.FindingType.NOT_PREPARED_AGAIN;
 import static io.nonet.trial.internal.round.DisturbanceEffect.ENDS_TASKS;
 
 import io.nonet.client.nomad.Allocation;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.NOT_RESTARTED;
+import static io.nonet.trial.internal.finding.FindingType.NOT_RESTARTED;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.TaskFacts;

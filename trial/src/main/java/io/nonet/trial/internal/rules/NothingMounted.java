@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.StoreFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.List;

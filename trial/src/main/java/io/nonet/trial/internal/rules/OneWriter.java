@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.ONE_WRITER;
+import static io.nonet.trial.internal.finding.FindingType.ONE_WRITER;
 import static io.nonet.trial.internal.round.DisturbanceEffect.CUTS_PEERS;
 
 import io.nonet.trial.internal.facts.StoreFacts;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.ONLY_INSTANCE;
+import static io.nonet.trial.internal.finding.FindingType.ONLY_INSTANCE;
 import static io.nonet.trial.internal.round.DisturbanceEffect.BREAKS_RELEASE;
 
 import io.nonet.jobs.internal.model.EventType;

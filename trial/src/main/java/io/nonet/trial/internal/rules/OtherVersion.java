@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.OTHER_VERSION;
-import static io.nonet.observe.internal.FindingType.TEMPLATE_GAVE_UP;
-import static io.nonet.observe.internal.FindingType.TWO_AT_ONCE;
+import static io.nonet.trial.internal.finding.FindingType.OTHER_VERSION;
+import static io.nonet.trial.internal.finding.FindingType.TEMPLATE_GAVE_UP;
+import static io.nonet.trial.internal.finding.FindingType.TWO_AT_ONCE;
 import static io.nonet.trial.internal.round.DisturbanceEffect.CUTS_ALL_POWER;
 import static io.nonet.trial.internal.round.DisturbanceEffect.DISCONNECTS_CLIENTS;
 import static io.nonet.trial.internal.round.DisturbanceEffect.DRAINS;

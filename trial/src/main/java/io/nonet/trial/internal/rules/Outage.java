@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.PINNED;
+import static io.nonet.trial.internal.finding.FindingType.PINNED;
 import static io.nonet.trial.internal.round.DisturbanceEffect.TAKES_CLIENT_AWAY;
 
 import io.nonet.trial.internal.facts.GroupFacts;

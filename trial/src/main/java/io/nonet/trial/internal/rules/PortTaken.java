@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.PORT_TAKEN;
+import static io.nonet.trial.internal.finding.FindingType.PORT_TAKEN;
 
 import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.round.Phrases;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.BAD_RELEASE;
+import static io.nonet.trial.internal.finding.FindingType.BAD_RELEASE;
 
 import io.nonet.trial.internal.facts.ReleaseFacts;
 import io.nonet.trial.internal.round.BadRelease;

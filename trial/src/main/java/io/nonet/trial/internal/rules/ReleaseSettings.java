@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.CANARY_USED;
+import static io.nonet.trial.internal.finding.FindingType.CANARY_USED;
 
 import io.nonet.trial.internal.advice.ReleaseAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.RESTART_LOOP;
+import static io.nonet.trial.internal.finding.FindingType.RESTART_LOOP;
 
 import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;

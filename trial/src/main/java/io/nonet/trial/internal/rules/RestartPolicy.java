@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.RESTARTS;
+import static io.nonet.trial.internal.finding.FindingType.RESTARTS;
 
 import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.trial.internal.facts.ObservationFacts;

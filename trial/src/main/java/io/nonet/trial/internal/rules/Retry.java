@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.RETRY;
+import static io.nonet.trial.internal.finding.FindingType.RETRY;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.ServiceBlock;

@@ -6,7 +6,6 @@ import static io.nonet.trial.internal.rules.Rule.when;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.Downtime;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
@@ -17,6 +16,7 @@ import io.nonet.trial.internal.facts.StoreFacts;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.facts.WorkFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import java.util.List;
 import java.util.stream.Stream;

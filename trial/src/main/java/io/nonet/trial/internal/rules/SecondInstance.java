@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.internal.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import java.util.stream.Stream;

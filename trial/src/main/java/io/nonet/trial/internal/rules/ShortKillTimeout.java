@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.Group;

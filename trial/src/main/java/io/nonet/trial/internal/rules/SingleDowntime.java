@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.SINGLE_DOWNTIME;
+import static io.nonet.trial.internal.finding.FindingType.SINGLE_DOWNTIME;
 
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Location;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import java.util.LinkedHashSet;

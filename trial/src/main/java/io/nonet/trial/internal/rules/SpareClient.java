@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.SPARE_CLIENT;
+import static io.nonet.trial.internal.finding.FindingType.SPARE_CLIENT;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.PortBlock;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.SPLIT_BRAIN;
+import static io.nonet.trial.internal.finding.FindingType.SPLIT_BRAIN;
 import static io.nonet.trial.internal.round.DisturbanceEffect.CUTS_PEERS;
 
 import io.nonet.jobs.internal.model.EventType;

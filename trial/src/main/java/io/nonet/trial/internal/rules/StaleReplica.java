@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.STALE_REPLICA;
+import static io.nonet.trial.internal.finding.FindingType.STALE_REPLICA;
 
 import io.nonet.trial.internal.facts.StoreFacts;
 import io.nonet.trial.internal.round.ServiceProbe;

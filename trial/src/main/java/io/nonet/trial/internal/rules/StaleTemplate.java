@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.STALE_TEMPLATE;
+import static io.nonet.trial.internal.finding.FindingType.STALE_TEMPLATE;
 
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.TaskBlock;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.STOPPED_FIRST;
+import static io.nonet.trial.internal.finding.FindingType.STOPPED_FIRST;
 
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.advice.ShutdownDelay;

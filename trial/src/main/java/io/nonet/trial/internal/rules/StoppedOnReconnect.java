@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.STOPPED_ON_RECONNECT;
+import static io.nonet.trial.internal.finding.FindingType.STOPPED_ON_RECONNECT;
 import static io.nonet.trial.internal.round.DisturbanceEffect.DISCONNECTS_CLIENTS;
 
-import io.nonet.observe.internal.AdviceKind;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 
 /** Nomad has stopped instances that had kept running while their clients were disconnected. */

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.STOPPED_WITHOUT_DELAY;
+import static io.nonet.trial.internal.finding.FindingType.STOPPED_WITHOUT_DELAY;
 import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
 import io.nonet.trial.internal.facts.ObservationFacts;

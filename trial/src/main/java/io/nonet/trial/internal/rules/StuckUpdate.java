@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.ObservationFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.JobObservation.UnfinishedUpdate;
 
 /** Nomad has not rolled a version out. It may give one up that has met a sealed Vault. */

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.SYSTEM_UPDATE;
+import static io.nonet.trial.internal.finding.FindingType.SYSTEM_UPDATE;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.TASK_ENDED;
+import static io.nonet.trial.internal.finding.FindingType.TASK_ENDED;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.TaskFacts;

@@ -5,7 +5,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.TemplateCall.Source;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.TemplateAdvice;
 import io.nonet.trial.internal.advice.UnseenChanges;
 import io.nonet.trial.internal.facts.TaskEvent;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.NOT_SHOWN;
+import static io.nonet.trial.internal.finding.FindingType.NOT_SHOWN;
 
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.facts.SlowAnswers;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.TWO_AT_ONCE;
+import static io.nonet.trial.internal.finding.FindingType.TWO_AT_ONCE;
 import static io.nonet.trial.internal.round.DisturbanceEffect.UPDATES;
 
 import io.nonet.trial.internal.facts.GroupFacts;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.UNCHECKED_LOOKUP;
+import static io.nonet.trial.internal.finding.FindingType.UNCHECKED_LOOKUP;
 import static io.nonet.trial.internal.round.DisturbanceEffect.FREEZES_TASK;
 
 import io.nonet.jobs.internal.model.EventType;

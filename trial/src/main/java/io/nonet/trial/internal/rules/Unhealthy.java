@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.UNHEALTHY;
+import static io.nonet.trial.internal.finding.FindingType.UNHEALTHY;
 
 import io.nonet.trial.internal.facts.JobFacts;
 

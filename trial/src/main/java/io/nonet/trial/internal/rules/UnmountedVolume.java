@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.UNMOUNTED_VOLUME;
+import static io.nonet.trial.internal.finding.FindingType.UNMOUNTED_VOLUME;
 
 import io.nonet.trial.internal.advice.IdleVolume;
 import io.nonet.trial.internal.facts.GroupData;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.UNSAVED_WRITES;
+import static io.nonet.trial.internal.finding.FindingType.UNSAVED_WRITES;
 
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.facts.GroupData;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.UNSHARED_DATA;
+import static io.nonet.trial.internal.finding.FindingType.UNSHARED_DATA;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.StoreFacts;

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.EMPTY_VOLUME;
-import static io.nonet.observe.internal.FindingType.UNUSED_VOLUME;
+import static io.nonet.trial.internal.finding.FindingType.EMPTY_VOLUME;
+import static io.nonet.trial.internal.finding.FindingType.UNUSED_VOLUME;
 
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.EmptyVolumes;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;

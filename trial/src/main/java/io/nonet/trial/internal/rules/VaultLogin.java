@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.round.Phrases;
 

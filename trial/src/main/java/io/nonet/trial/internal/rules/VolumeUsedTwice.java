@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.VOLUME_USED_TWICE;
+import static io.nonet.trial.internal.finding.FindingType.VOLUME_USED_TWICE;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.StoreFacts;

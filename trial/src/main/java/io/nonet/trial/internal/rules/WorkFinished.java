@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.WorkFacts;
 
 /** Tells how a batch job has finished its work. */

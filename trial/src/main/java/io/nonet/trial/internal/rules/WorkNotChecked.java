@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.WORK_NOT_CHECKED;
+import static io.nonet.trial.internal.finding.FindingType.WORK_NOT_CHECKED;
 
 import io.nonet.trial.internal.facts.JobFacts;
 

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.CalmRound;
 import io.nonet.trial.internal.facts.WorkFacts;
 import io.nonet.trial.internal.round.Group;

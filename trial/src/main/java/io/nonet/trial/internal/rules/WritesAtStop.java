@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.WRITES_AT_STOP;
+import static io.nonet.trial.internal.finding.FindingType.WRITES_AT_STOP;
 
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import static io.nonet.observe.internal.FindingType.YOUNG_ALLOCATION;
+import static io.nonet.trial.internal.finding.FindingType.YOUNG_ALLOCATION;
 
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.EventType;

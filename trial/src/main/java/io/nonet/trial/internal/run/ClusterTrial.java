@@ -8,13 +8,14 @@ import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.disturb.Rehearsal;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Group;
@@ -104,7 +105,7 @@ final class ClusterTrial {
             request.change()
                     .flatMap(change ->
                             change.agents().filesOn(cluster.topology()).get(0).missingTokens())
-                    .ifPresent(words -> Notes.add(cluster.timeline(), FindingType.PROVIDED, words));
+                    .ifPresent(words -> Notes.add(cluster.timeline(), NoteType.PROVIDED, words));
             rehearsal = request.change().map(change -> new Rehearsal(cluster, change, parsed.jobs()));
             TrialJobs jobs = TrialJobs.plan(cluster, read);
             rehearsal.ifPresent(Rehearsal::rememberState);

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.observe.StartReader;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

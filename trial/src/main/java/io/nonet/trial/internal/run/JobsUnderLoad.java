@@ -3,9 +3,10 @@ package io.nonet.trial.internal.run;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.disturb.Setup;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Disks;
@@ -88,7 +89,7 @@ final class JobsUnderLoad {
             String healthy = jobs.all.stream()
                     .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
                     .collect(Collectors.joining(" "));
-            DeadEnd.in(jobs).forEach(end -> Notes.add(cluster.timeline(), FindingType.UNANSWERED_SERVICE, end.words()));
+            DeadEnd.in(jobs).forEach(end -> Notes.add(cluster.timeline(), NoteType.UNANSWERED_SERVICE, end.words()));
             return Optional.of(
                     new Ending(Verdict.PASSED, cluster.timeline().redaction().apply(healthy)));
         }

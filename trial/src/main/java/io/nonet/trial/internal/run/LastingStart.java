@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.observe.internal.NoteType;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.cluster.Cluster;
@@ -9,7 +10,7 @@ import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
@@ -161,7 +162,7 @@ public final class LastingStart implements TrialCluster {
             return;
         }
         if (failure.isEmpty()) {
-            DeadEnd.in(jobs).forEach(end -> Notes.add(timeline(), FindingType.UNANSWERED_SERVICE, end.words()));
+            DeadEnd.in(jobs).forEach(end -> Notes.add(timeline(), NoteType.UNANSWERED_SERVICE, end.words()));
             rest.stream().filter(job -> job.wasPromoted).forEach(job -> end(job, State.PROMOTED, Optional.empty()));
             rest.clear();
             return;

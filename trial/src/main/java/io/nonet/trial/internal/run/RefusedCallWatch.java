@@ -1,10 +1,11 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.observe.internal.NoteType;
 import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Findings;
@@ -44,7 +45,7 @@ final class RefusedCallWatch {
 
     /** Names the destinations in the result, whatever its verdict. Each has its own warning, since clusters may see different ones. */
     void warn() {
-        seen.byHost().forEach(calls -> Notes.add(timeline, FindingType.PROVIDED, calls.words(topology)));
+        seen.byHost().forEach(calls -> Notes.add(timeline, NoteType.PROVIDED, calls.words(topology)));
     }
 
     private String doubt(String failure) {

@@ -5,7 +5,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.WorkLaunch;

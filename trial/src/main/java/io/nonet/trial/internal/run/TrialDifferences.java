@@ -7,7 +7,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import java.util.EnumSet;

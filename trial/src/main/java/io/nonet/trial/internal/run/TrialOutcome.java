@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.Substitutes;

@@ -12,12 +12,13 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
 import java.util.ArrayList;
@@ -214,7 +215,7 @@ public final class TrialRun {
         List<Finding> known = Notes.since(first, 0);
         notes.stream()
                 .filter(note -> !known.contains(note))
-                .forEach(note -> Notes.add(first, FindingType.of(note.id()).orElseThrow(), note.text()));
+                .forEach(note -> Notes.add(first, NoteType.of(note.id()), note.text()));
         if (!request.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             first.record(new Check(
                             "the job survived every disturbance that took effect",

@@ -7,7 +7,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.StartCause.Certainty;

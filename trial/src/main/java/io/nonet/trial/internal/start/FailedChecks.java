@@ -3,7 +3,7 @@ package io.nonet.trial.internal.start;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.start.StartCause.Certainty;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.StartAdvice;
 import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.start.StartCause.Certainty;

@@ -6,7 +6,7 @@ import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Subject;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import java.util.List;

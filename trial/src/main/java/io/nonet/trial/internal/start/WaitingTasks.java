@@ -6,7 +6,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.StartAdvice;
 import io.nonet.trial.internal.start.StartCause.Certainty;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
-import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.finding.FindingType.Gravity;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Findings;

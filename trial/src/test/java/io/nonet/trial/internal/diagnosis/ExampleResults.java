@@ -6,7 +6,7 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.AdviceKind;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.CheckRecord;

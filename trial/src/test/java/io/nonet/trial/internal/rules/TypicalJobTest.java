@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.Notes;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.ExampleRound;
@@ -202,7 +202,7 @@ class TypicalJobTest {
     }
 
     private static Verdict withGaps(JobTried result) {
-        return Notes.verdict(result.verdict(), result.findings());
+        return FindingType.verdict(result.verdict(), result.findings());
     }
 
     private static ExampleRound drain(int count) {

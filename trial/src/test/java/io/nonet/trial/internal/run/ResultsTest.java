@@ -8,8 +8,8 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
-import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.finding.FindingType.Gravity;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
@@ -66,7 +66,7 @@ class ResultsTest {
     void aNoteAllowsAPassUnlessItIsAGap(FindingType type) {
         Finding note = type.finding("why");
         if (type.gravity() == Gravity.DOUBT || type.gravity().isFailure() || type == FindingType.NEEDED_HELP) {
-            assertThat(type.gravity().isFailure() || Notes.isGap(note)).isTrue();
+            assertThat(type.gravity().isFailure() || FindingType.isGap(note)).isTrue();
             return;
         }
         boolean isGap = type.gravity() == Gravity.GAP;

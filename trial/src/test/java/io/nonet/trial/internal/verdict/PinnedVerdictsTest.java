@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.RoundRecord;

@@ -1,4 +1,4 @@
-package io.nonet.observe.internal;
+package io.nonet.trial.internal.finding;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import java.util.Locale;

@@ -1,5 +1,7 @@
-package io.nonet.observe.internal;
+package io.nonet.trial.internal.finding;
 
+import java.util.Collection;
+import io.nonet.observe.Verdict;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import java.time.Duration;
@@ -946,6 +948,15 @@ public enum FindingType {
     /** Whether it has a finding that {@linkplain #violatesSafety violates safety}. */
     public static boolean hasSafetyViolation(JobTried result) {
         return result.findings().stream().anyMatch(FindingType::violatesSafety);
+    }
+
+    /** Returns the verdict that stands beside these findings: a gap allows no pass. */
+    public static Verdict verdict(Verdict found, Collection<Finding> findings) {
+        return found == Verdict.PASSED && findings.stream().anyMatch(FindingType::isGap) ? Verdict.INCONCLUSIVE : found;
+    }
+
+    public static boolean isGap(Finding finding) {
+        return gravityOf(finding).isGap();
     }
 
     public static List<String> acceptableIds() {

@@ -1,4 +1,4 @@
-package io.nonet.observe.internal;
+package io.nonet.reports.model;
 
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
@@ -103,9 +103,9 @@ public final class ProblemWords {
     /** Its other causes. If these and its changes leave it unexplained, the notes that may help. */
     public static List<String> more(Problem problem) {
         boolean needsNotes =
-                problem.changes().isEmpty() && problem.causes().stream().allMatch(FindingType.ONLY_INSTANCE::matches);
+                problem.changes().isEmpty() && problem.causes().stream().allMatch(finding -> finding.is("only-instance"));
         Stream<Finding> notes = problem.evidence().get(0).details().stream()
-                .filter(note -> needsNotes && !FindingType.RETRY.matches(note));
+                .filter(note -> needsNotes && !note.is("retry"));
         return Stream.concat(problem.causes().stream(), notes)
                 .map(Finding::text)
                 .distinct()
