@@ -36,9 +36,9 @@
         <module>cloud-adapter-do</module>
         <module>reports</module>
         <module>jobs</module>
+        <module>scenarios</module>
         <module>trial</module>
         <module>pipeline</module>
-        <module>scenarios</module>
         <module>examples</module>
         <module>cli</module>
         <module>bench</module>
@@ -212,6 +212,12 @@
                 <groupId>io.nonet</groupId>
                 <artifactId>nonet-scenarios</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-scenarios</artifactId>
+                <version>${project.version}</version>
+                <type>test-jar</type>
             </dependency>
             <dependency>
                 <groupId>io.nonet</groupId>

@@ -39,7 +39,12 @@
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-scenarios</artifactId>
-            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-trial</artifactId>
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>
@@ -156,6 +161,7 @@
                     <skip>${skipLanes}</skip>
                     <dependenciesToScan>
                         <dependency>io.nonet:nonet-scenarios</dependency>
+                        <dependency>io.nonet:nonet-trial:test-jar</dependency>
                         <dependency>io.nonet:nonet-cloud-adapter-do:test-jar</dependency>
                         <dependency>io.nonet:nonet-cli:test-jar</dependency>
                     </dependenciesToScan>

@@ -20,7 +20,7 @@
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
-            <artifactId>nonet-scenarios</artifactId>
+            <artifactId>nonet-trial</artifactId>
         </dependency>
     </dependencies>
 

@@ -27,10 +27,6 @@
             <groupId>io.nonet</groupId>
             <artifactId>nonet-jobs</artifactId>
         </dependency>
-        <dependency>
-            <groupId>io.nonet</groupId>
-            <artifactId>nonet-trial</artifactId>
-        </dependency>
         <!-- Makes the reports after all scenarios have run. A test also opens a report in a browser. -->
         <dependency>
             <groupId>io.nonet</groupId>

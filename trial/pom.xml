@@ -94,6 +94,18 @@
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>
+        <!-- Tests on clusters try the scenarios' jobs, on the small topologies of their tests. -->
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-scenarios</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-scenarios</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
@@ -140,7 +152,7 @@
                 <artifactId>maven-jar-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- Trials without a cluster, for the tests of other modules. -->
+                        <!-- Trials without a cluster for the tests of other modules, and the tests on clusters for the module cluster-tests. -->
                         <id>testing-trials</id>
                         <goals>
                             <goal>test-jar</goal>
@@ -149,7 +161,32 @@
                             <includes>
                                 <include>io/nonet/trial/testing/**</include>
                                 <include>**/SavedRounds*</include>
+                                <include>io/nonet/scenarios/trial/**</include>
+                                <include>jobs/**</include>
                             </includes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>trials</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skipITs>${skipScenarios}</skipITs>
+                            <failIfNoTests>false</failIfNoTests>
+                            <environmentVariables>
+                                <!-- As in the module scenarios, which says why. -->
+                                <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+                            </environmentVariables>
+                            <systemPropertyVariables>
+                                <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
+                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                 </executions>

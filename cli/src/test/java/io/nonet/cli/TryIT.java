@@ -26,8 +26,7 @@ class TryIT {
                 .start();
         String built = new String(image.getInputStream().readAllBytes(), UTF_8);
         assertThat(image.waitFor()).as(built).isZero();
-        Files.copy(
-                Path.of("../scenarios/src/test/resources/servers/gunicorn-sound.nomad"), folder.resolve("web.nomad"));
+        Files.copy(Path.of("../trial/src/test/resources/servers/gunicorn-sound.nomad"), folder.resolve("web.nomad"));
 
         TestingCommand command = TestingCommand.start(folder, "try", "web.nomad", "--json");
         command.requireExit(ExitCode.OK, Duration.ofMinutes(10));

@@ -13,7 +13,6 @@ import io.nonet.observe.internal.Repair;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -61,7 +60,10 @@ final class TestSession implements AutoCloseable {
     }
 
     private static void requireNoGap(List<Finding> notes) {
-        List<String> gaps = notes.stream().filter(note -> NoteType.of(note.id()).isGap()).map(Finding::text).toList();
+        List<String> gaps = notes.stream()
+                .filter(note -> NoteType.of(note.id()).isGap())
+                .map(Finding::text)
+                .toList();
         if (!gaps.isEmpty()) {
             throw new NotPassed(Verdict.INCONCLUSIVE, String.join("\n", gaps));
         }

@@ -23,10 +23,8 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.Agent;
-import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.trial.internal.run.KnownGoodJob;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -86,7 +84,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
         check(
                 "without a token Consul takes no key",
                 () -> requireForbidden(() -> cluster.consul().withToken("").kv().put("a", "b")));
-        JobSpec old = sound("old");
+        JobSpec old = webServers("old");
         RunningJob running = run(old);
         premise("the first service is healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                         running.healthy())
@@ -96,7 +94,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
         try (var traffic = ServiceTraffic.discovering(cluster, old.id())) {
             revokeClientsTokens();
             long revoked = now();
-            JobSpec fresh = sound("new");
+            JobSpec fresh = webServers("new");
             run(fresh);
             check("the tasks of a new job start", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(
                             running(fresh))
@@ -154,8 +152,8 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
     }
 
     /** A job of two web servers, whose id is also the name of its service. */
-    private JobSpec sound(String id) {
-        return KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster).parse(cluster).with(job -> {
+    private JobSpec webServers(String id) {
+        return shipped("web").withCount(2).with(job -> {
             job.put("ID", id).put("Name", id);
             job.withObject("/TaskGroups/0/Services/0").put("Name", id);
         });

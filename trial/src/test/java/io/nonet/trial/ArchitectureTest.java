@@ -16,9 +16,9 @@ import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.trial.internal.finding.FindingType;
 
 @AnalyzeClasses(
         packages = {"io.nonet.trial", "io.nonet.scenarios.trial"},

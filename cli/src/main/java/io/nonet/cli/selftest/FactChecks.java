@@ -10,8 +10,8 @@ import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.Task;
 import io.nonet.topology.VersionFacts;
-import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.nonet.cli.trial;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Single;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.reports.html.Survival;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.Comparator;

@@ -30,7 +30,10 @@ public enum NoteType {
 
     /** Returns the type with this id. Any other warning is an incident. */
     public static NoteType of(String id) {
-        return Stream.of(values()).filter(type -> type.id().equals(id)).findFirst().orElse(INCIDENT);
+        return Stream.of(values())
+                .filter(type -> type.id().equals(id))
+                .findFirst()
+                .orElse(INCIDENT);
     }
 
     /** Returns the name in run files, such as {@code needed-help}. */

@@ -3,8 +3,6 @@ package io.nonet.observe.internal;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
-import io.nonet.observe.Verdict;
-import java.util.Collection;
 import java.util.List;
 
 /** Records the warnings that stand beside the verdict of a run, each with its {@link NoteType}. */

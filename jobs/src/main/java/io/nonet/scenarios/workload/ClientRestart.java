@@ -50,8 +50,7 @@ final class ClientRestart {
     static void run(Cluster cluster, JobNeeds.Registry registry) {
         String settingsId = UUID.randomUUID().toString();
         Optional<DockerLogin> login = registry.login().map(DockerLogin::read);
-        login.flatMap(DockerLogin::warning)
-                .ifPresent(text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text));
+        login.flatMap(DockerLogin::warning).ifPresent(text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text));
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
         Parallel.forEach(clients, client -> configure(cluster, Machine.of(cluster, client), registry, files));

@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
@@ -53,7 +54,7 @@ public final class LongRequests implements AutoCloseable {
     }
 
     private void send(Timeline timeline, ServiceInstance instance, String path) {
-        Target target = Target.of(instance, path);
+        Target target = Target.of(Instance.of(instance), path);
         ServiceClient client = new ServiceClient(() -> Optional.of(target), Optional.of(relay), TIMEOUT);
         String allocation = ServiceBlock.allocationId(instance.service().id()).orElseThrow();
         requests.add(CompletableFuture.supplyAsync(

@@ -122,8 +122,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         requireDrivers(cluster, file, job.model());
         OwnArtifacts.provide(cluster, job);
         JobSpec spec = ClientProperties.redirect(
-                fitToVersion(topology, job, text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text)),
-                topology);
+                fitToVersion(topology, job, text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text)), topology);
         Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec, data));
         JobVolumes volumes = JobVolumes.provide(cluster, job, together, data);
         file.needs().setUp(cluster, spec.namespace(), data);

@@ -238,8 +238,7 @@ public final class RunningJob {
     private ServiceTraffic traffic(TrafficRequest request, JobWaits waits, Duration limit) {
         String service = services().stream()
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("Job " + id()
-                        + " registers no service in Consul; a Trial also sends requests to those in Nomad"));
+                .orElseThrow(() -> new IllegalStateException("Job " + id() + " registers no service in Consul"));
         waits.passing(service, limit);
         ServiceTraffic traffic = ServiceTraffic.discovering(cluster, service, request);
         try {

@@ -2,7 +2,7 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.client.consul.ServiceInstance;
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.relay.Relay;
 import java.io.IOException;
 import java.net.Proxy;
@@ -80,11 +80,10 @@ final class ServiceClient {
      */
     record Target(String name, String url) {
         /** @param path such as {@code /health}; the first slash may be missing */
-        static Target of(ServiceInstance instance, String path) {
-            String address =
-                    instance.effectiveAddress() + ":" + instance.service().port();
+        static Target of(Instance instance, String path) {
+            String address = instance.address() + ":" + instance.port();
             HttpUrl url = requireNonNull(HttpUrl.get("http://" + address + "/").resolve(path), path);
-            return new Target(instance.node().name() + " " + address, url.toString());
+            return new Target(instance.node() + " " + address, url.toString());
         }
     }
 }

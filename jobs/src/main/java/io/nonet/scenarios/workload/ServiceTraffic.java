@@ -2,10 +2,12 @@ package io.nonet.scenarios.workload;
 
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
+import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.workload.RepeatedWork;
-import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -35,6 +38,8 @@ public final class ServiceTraffic implements AutoCloseable {
     private static final int CLIENTS = 4;
     /** Pause between an answer and the next request: some ninety requests a second in all. */
     private static final Duration PAUSE = Duration.ofMillis(40);
+    /** Pause between two lookups of a service in Nomad. It is well below any useful {@code shutdown_delay}. */
+    private static final Duration LOOKUP_PAUSE = Duration.ofMillis(200);
 
     private final String service;
     private final Timeline timeline;
@@ -147,33 +152,62 @@ public final class ServiceTraffic implements AutoCloseable {
 
     static ServiceTraffic discovering(Cluster cluster, String service, TrafficRequest request) {
         cluster.timeline().keepSecret(request.secrets());
-        Relay relay = Relay.start(cluster);
+        Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
+        return inTurns(
+                cluster,
+                service,
+                request,
+                () -> instances.now().stream().map(Instance::of).toList(),
+                instances::close);
+    }
+
+    /** Like {@link #discovering(Cluster, String)}, for a service with checks and the provider {@code nomad}. */
+    public static ServiceTraffic discoveringInNomad(Cluster cluster, String service) {
+        NomadService listed = new NomadService(service, instance -> true);
+        AtomicReference<List<Instance>> passing = new AtomicReference<>(List.of());
+        Runnable lookUp = () -> {
+            List<Instance> all = listed.list(cluster.nomad());
+            all.forEach(instance -> listed.readChecks(cluster.nomad(), instance));
+            passing.set(all.stream().filter(listed::passes).toList());
+        };
+        lookUp.run();
+        RepeatedWork polling = RepeatedWork.start(LOOKUP_PAUSE, List.of(lookUp));
+        return inTurns(cluster, service, TrafficRequest.GET, () -> requireNonNull(passing.get()), polling::close);
+    }
+
+    /** Starts clients that ask one instance after the other, through a relay to the cluster's network. */
+    private static ServiceTraffic inTurns(
+            Cluster cluster,
+            String service,
+            TrafficRequest request,
+            Supplier<List<Instance>> passing,
+            Runnable stopLookups) {
+        AtomicLong turn = new AtomicLong();
+        Supplier<Optional<Target>> nextTarget = () -> {
+            List<Instance> now = passing.get();
+            return now.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Target.of(now.get((int) (turn.getAndIncrement() % now.size())), request.path()));
+        };
+        Relay relay;
         try {
-            Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
-            AtomicLong turn = new AtomicLong();
-            Supplier<Optional<Target>> nextTarget = () -> {
-                List<ServiceInstance> passing = instances.now();
-                return passing.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(Target.of(
-                                passing.get((int) (turn.getAndIncrement() % passing.size())), request.path()));
-            };
-            return new ServiceTraffic(
-                    service,
-                    nextTarget,
-                    Optional.of(relay),
-                    request,
-                    cluster.timeline(),
-                    () -> instances.now().size(),
-                    () -> {
-                        try (relay) {
-                            instances.close();
-                        }
-                    });
+            relay = Relay.start(cluster);
         } catch (RuntimeException | Error e) {
-            relay.close();
+            stopLookups.run();
             throw e;
         }
+        return new ServiceTraffic(
+                service,
+                nextTarget,
+                Optional.of(relay),
+                request,
+                cluster.timeline(),
+                () -> passing.get().size(),
+                () -> {
+                    try (relay) {
+                        stopLookups.run();
+                    }
+                });
     }
 
     /** Clients of a load balancer at this address of the host, such as {@code http://127.0.0.1:32768/}. */

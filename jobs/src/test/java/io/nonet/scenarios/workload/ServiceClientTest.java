@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.consul.ServiceInstance;
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.testing.LocalRelay;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.ServiceClient.Target;
@@ -64,9 +65,9 @@ class ServiceClientTest {
     void requestsThePathFromTheInstance() {
         ServiceInstance instance = TestingJob.instance("shop-1", "shop", CheckStatus.PASSING);
 
-        assertThat(Target.of(instance, "/health?deep=1"))
+        assertThat(Target.of(Instance.of(instance), "/health?deep=1"))
                 .isEqualTo(new Target("c 10.64.0.18:8080", "http://10.64.0.18:8080/health?deep=1"));
-        assertThat(Target.of(instance, "health").url()).isEqualTo("http://10.64.0.18:8080/health");
+        assertThat(Target.of(Instance.of(instance), "health").url()).isEqualTo("http://10.64.0.18:8080/health");
     }
 
     @Test

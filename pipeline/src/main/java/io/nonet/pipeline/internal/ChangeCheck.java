@@ -2,13 +2,13 @@ package io.nonet.pipeline.internal;
 
 import io.nonet.docker.LoneMachine;
 import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.AgentChange.Difference;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.change.Suspects;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialOutcome;

@@ -35,8 +35,7 @@ public final class Survival {
     private static final String ALL_JOBS = "all";
     private static final String NONE = "–";
 
-    private static final List<String> LEADING =
-            List.of("plan", "bad-release", "downtime", "writes");
+    private static final List<String> LEADING = List.of("plan", "bad-release", "downtime", "writes");
 
     private Survival() {}
 
@@ -49,8 +48,7 @@ public final class Survival {
         return switch (tried.verdict()) {
             case PASSED -> "yes";
             case FAILED -> "no";
-            default ->
-                tried.cameBackUnchecked() ? "not checked" : tried.has("skipped") ? "skipped" : "not shown";
+            default -> tried.cameBackUnchecked() ? "not checked" : tried.has("skipped") ? "skipped" : "not shown";
         };
     }
 
@@ -160,8 +158,7 @@ public final class Survival {
 
     /** The other notes that the reason does not have. */
     public static List<String> remarks(JobTried tried) {
-        return notes(tried, note -> !LEADING.contains(note.id()))
-                .toList();
+        return notes(tried, note -> !LEADING.contains(note.id())).toList();
     }
 
     private static Stream<String> notes(JobTried tried, Predicate<Finding> which) {

@@ -102,10 +102,10 @@ public final class ProblemWords {
 
     /** Its other causes. If these and its changes leave it unexplained, the notes that may help. */
     public static List<String> more(Problem problem) {
-        boolean needsNotes =
-                problem.changes().isEmpty() && problem.causes().stream().allMatch(finding -> finding.is("only-instance"));
-        Stream<Finding> notes = problem.evidence().get(0).details().stream()
-                .filter(note -> needsNotes && !note.is("retry"));
+        boolean needsNotes = problem.changes().isEmpty()
+                && problem.causes().stream().allMatch(finding -> finding.is("only-instance"));
+        Stream<Finding> notes =
+                problem.evidence().get(0).details().stream().filter(note -> needsNotes && !note.is("retry"));
         return Stream.concat(problem.causes().stream(), notes)
                 .map(Finding::text)
                 .distinct()

@@ -27,8 +27,8 @@ class RehearsalSummaryTest {
     private Path folder;
 
     private static JobTried round(String label, Optional<String> failure) {
-        List<Finding> findings = new ArrayList<>(List.of(new Finding(
-                "runbook", Finding.NOTE, "1. restart <a>\n2. start anew", Optional.empty())));
+        List<Finding> findings = new ArrayList<>(
+                List.of(new Finding("runbook", Finding.NOTE, "1. restart <a>\n2. start anew", Optional.empty())));
         failure.ifPresent(id -> findings.add(new Finding(id, Finding.FAILURE, FAILURE, Optional.empty())));
         return new JobTried(
                 label,

@@ -3,23 +3,20 @@ package io.nonet.scenarios.nomad;
 import static io.nonet.scenarios.nomad.DrainWatch.COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.scenarios.trial.Trial;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.VersionFacts;
-import io.nonet.trial.internal.run.KnownGoodJob;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -151,12 +148,25 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @Test
     @DisplayName("a drain moves a service that Nomad itself lists, and no request fails")
     void aServiceWithoutConsulMoves() {
-        JobFile job = new KnownGoodJob(ShippedJobs.driver(cluster.topology()), false, false, true).prepare(cluster);
-        Trial.of(job)
-                .against(Disturbance.DRAINED_CLIENT)
-                .withoutControl()
-                .run(cluster)
-                .requireSurvived();
+        JobSpec spec = shipped("web")
+                .with(job -> job.withObject("/TaskGroups/0/Services/0").put("Provider", "nomad"));
+        RunningJob web = step("run a service that Nomad lists", () -> RunningJob.run(cluster, spec));
+        step("wait until it is healthy", () -> web.awaitHealthy());
+        DrainSpec how = DrainSpec.within(LATE_DEADLINE);
+        DrainWatch watch = watch(how, 1);
+        premise("an instance runs on the client", () -> assertThat(watch.leaving())
+                .isNotEmpty());
+        try (var traffic = ServiceTraffic.discoveringInNomad(cluster, "web")) {
+            watch.during(() -> operator().drain(how, name(0)));
+            watch.checkNoTaskRuns();
+            step("wait until the service is healthy again", () -> web.awaitHealthy());
+            traffic.awaitAnswers();
+            premise("requests were answered", () -> assertThat(traffic.answersSince(0))
+                    .isGreaterThanOrEqualTo(WorkloadStory.ENOUGH_ANSWERS));
+            check("no request failed", TimingError.unless(() -> assertThat(traffic.failures())
+                    .isEmpty()));
+        }
+        watch.end();
     }
 
     /** Three clients, however many the cluster has, since the tests count the allocations on each. */

@@ -12,7 +12,7 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.trial.internal.observe.Task;
+import io.nonet.scenarios.workload.Task;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -11,7 +11,7 @@ import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ShippedJobFiles;
-import io.nonet.trial.internal.observe.Task;
+import io.nonet.scenarios.workload.Task;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,6 @@ import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.Notes;
 import io.nonet.reports.model.ProblemWords;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;

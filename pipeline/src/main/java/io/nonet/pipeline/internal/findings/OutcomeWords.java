@@ -2,9 +2,9 @@ package io.nonet.pipeline.internal.findings;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,14 +1,13 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.pipeline.internal.report.RepositoryPage;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.Host;
-import io.nonet.reports.RunIndex;
-import io.nonet.reports.html.Page;
+import io.nonet.pipeline.internal.report.RepositoryPage;
 import io.nonet.pipeline.internal.report.RepositoryReport;
+import io.nonet.reports.RunIndex;
 import io.nonet.reports.model.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.report;
 
-import io.nonet.reports.model.Words;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.reports.model.ProblemWords;
+import io.nonet.reports.model.Words;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.report;
 
-import io.nonet.reports.machine.JunitXml;
 import io.nonet.pipeline.internal.report.JobReport.Status;
+import io.nonet.reports.machine.JunitXml;
 import io.nonet.reports.model.Words;
 import java.io.StringWriter;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.nonet.pipeline.internal.report;
 
 import static io.nonet.reports.machine.Markdown.code;
 
-import io.nonet.reports.machine.Markdown;
 import io.nonet.pipeline.internal.report.JobReport.Status;
+import io.nonet.reports.machine.Markdown;
 import io.nonet.reports.model.Words;
 import java.util.List;
 

@@ -2,9 +2,8 @@ package io.nonet.pipeline.internal.report;
 
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.finding.FindingType;
-import io.nonet.observe.internal.Notes;
 import io.nonet.pipeline.internal.report.JobReport.Status;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

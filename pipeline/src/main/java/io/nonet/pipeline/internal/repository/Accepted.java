@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

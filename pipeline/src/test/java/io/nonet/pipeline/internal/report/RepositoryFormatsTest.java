@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Diagnosis;
-import io.nonet.reports.html.Page;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;
 import io.nonet.pipeline.internal.report.JobFinding.Place;
 import java.io.IOException;

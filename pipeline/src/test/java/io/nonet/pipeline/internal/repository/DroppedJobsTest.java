@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.pipeline.internal.Pipeline;
 import io.nonet.pipeline.internal.read.Repository;
-import io.nonet.pipeline.testing.TestingFrontend;
-import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.report.JobReport;
+import io.nonet.pipeline.testing.TestingFrontend;
+import io.nonet.pipeline.testing.TestingRepository;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

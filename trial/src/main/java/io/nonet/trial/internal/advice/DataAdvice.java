@@ -2,9 +2,9 @@ package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.facts.DataLoss;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.Disk.Sign;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.scenarios.workload.Task;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.observe.Task;
 import java.util.List;
 
 /** Follows the tasks of machines that lose their power and return. */

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
+import io.nonet.scenarios.workload.Task;
 import io.nonet.topology.NodeSpec;
-import io.nonet.trial.internal.observe.Task;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;

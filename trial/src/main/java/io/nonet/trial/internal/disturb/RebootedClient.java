@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.scenarios.workload.Task;
 import io.nonet.topology.NodeSpec;
-import io.nonet.trial.internal.observe.Task;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;

@@ -2,11 +2,11 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.trial.JobCheck;
+import io.nonet.scenarios.workload.Heartbeats;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.observe.Disks;
-import io.nonet.trial.internal.observe.Heartbeats;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.ServiceProbe;

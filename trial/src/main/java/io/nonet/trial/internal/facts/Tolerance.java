@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.facts;
 
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;

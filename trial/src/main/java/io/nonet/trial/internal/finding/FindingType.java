@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.finding;
 
-import java.util.Collection;
-import io.nonet.observe.Verdict;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

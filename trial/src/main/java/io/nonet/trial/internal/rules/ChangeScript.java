@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.TaskFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 
 /** A template's {@code change_script} has failed. */

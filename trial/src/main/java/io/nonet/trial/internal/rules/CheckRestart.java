@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.TaskFacts;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** A {@code check_restart} has restarted a task. */
 final class CheckRestart implements Rule<TaskFacts> {

@@ -2,9 +2,9 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.trial.internal.finding.FindingType.EARLY_CHECK;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 

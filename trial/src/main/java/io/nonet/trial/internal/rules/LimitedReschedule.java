@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.advice.RestartAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.finding.AdviceKind;
 
 /** The job did not come back, and Nomad replaces its allocations only so often. */
 final class LimitedReschedule implements Rule.OfSettings<Symptoms> {

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.Downtime;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;

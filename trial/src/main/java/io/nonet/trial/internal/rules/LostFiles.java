@@ -5,11 +5,11 @@ import static io.nonet.trial.internal.finding.FindingType.DATA_NOT_USED;
 import static io.nonet.trial.internal.finding.FindingType.DATA_SHRUNK;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.DataLoss;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.facts.GroupData.Evidence;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** No request has failed, although instances have stopped without a delay, and Nonet's clients could not keep their addresses. */
 final class LuckyStop implements Rule.OfSettings<GroupFacts> {

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.trial.internal.finding.FindingType.DATA_STAYS;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.DataAdvice;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** Data was lost because of where or when it was saved. */
 final class NoLastingStorage implements Rule<GroupFacts> {

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.Optional;
 
 /** Tells why a single instance that was down gets no advice to run a second. */

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** A server that Nonet knows got no records. It may take connections while it serves nobody, and lose all that it has. */
 final class NoWrites implements Rule<ServiceFacts> {

@@ -3,10 +3,10 @@ package io.nonet.trial.internal.rules;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.trial.internal.finding.AdviceKind;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.TaskFacts;
+import io.nonet.trial.internal.finding.AdviceKind;
+import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 
 /** The kernel has killed a task. */

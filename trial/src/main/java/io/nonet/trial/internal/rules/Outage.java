@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;

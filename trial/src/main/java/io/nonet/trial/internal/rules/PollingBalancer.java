@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** The callers of a service come through Traefik, which learns of a stop much later than Nonet's own clients. */
 final class PollingBalancer implements Rule<GroupFacts> {

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.ArrayList;

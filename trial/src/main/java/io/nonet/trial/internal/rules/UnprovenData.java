@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import java.util.List;

@@ -4,9 +4,9 @@ import static io.nonet.trial.internal.finding.FindingType.EMPTY_VOLUME;
 import static io.nonet.trial.internal.finding.FindingType.UNUSED_VOLUME;
 
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.EmptyVolumes;
 import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 
 /** A job that mounts a volume means to keep data there. Records and the user's check know better whether it does. */

@@ -2,9 +2,9 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.trial.internal.finding.FindingType.EARLY_CHECK;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.finding.FindingType;
 
 /**
  * Only the user's check has failed while instances were replaced, and no other cause is known. So it must follow all other causes in

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.WorkFacts;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** Tells how a batch job has finished its work. */
 final class WorkFinished implements Rule<WorkFacts> {

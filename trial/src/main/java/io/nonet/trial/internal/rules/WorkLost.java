@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.facts.WorkFacts;
+import io.nonet.trial.internal.finding.FindingType;
 
 /** Nomad has ended a batch job whose work is not finished. */
 final class WorkLost implements Rule<WorkFacts> {

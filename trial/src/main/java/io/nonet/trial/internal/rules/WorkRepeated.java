@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.facts.CalmRound;
 import io.nonet.trial.internal.facts.WorkFacts;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.RoundRecord;
 import java.util.Optional;

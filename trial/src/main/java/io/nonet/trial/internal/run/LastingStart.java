@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.observe.internal.NoteType;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.cluster.Cluster;
@@ -10,10 +9,11 @@ import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.observe.internal.NoteType;
 import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import java.util.function.Supplier;
 

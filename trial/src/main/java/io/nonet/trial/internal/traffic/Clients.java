@@ -9,13 +9,13 @@ import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.topology.NodeSpec;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -438,7 +438,7 @@ public final class Clients implements AutoCloseable {
                     tagged.values().remove(request);
                     Notes.add(
                             cluster.timeline(),
-                            hasCheck ? FindingType.NOT_COVERED : FindingType.UNANSWERED_SERVICE,
+                            hasCheck ? NoteType.NOT_COVERED : NoteType.UNANSWERED_SERVICE,
                             "Service " + request.service() + " has tags for HTTP, but GET "
                                     + request.call().path() + " failed: " + error
                                     + ". Give it a --request that succeeds.");

@@ -2,10 +2,10 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.finding.FindingType;
-import io.nonet.trial.internal.finding.FindingType.Gravity;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.finding.FindingType.Gravity;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundRecord;

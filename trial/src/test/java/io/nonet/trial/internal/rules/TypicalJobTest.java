@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DisturbanceEffect;

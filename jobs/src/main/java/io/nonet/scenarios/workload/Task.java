@@ -1,4 +1,4 @@
-package io.nonet.trial.internal.observe;
+package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +9,6 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.scenarios.workload.RunningJob;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

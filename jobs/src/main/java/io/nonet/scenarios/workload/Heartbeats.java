@@ -1,4 +1,4 @@
-package io.nonet.trial.internal.observe;
+package io.nonet.scenarios.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;

@@ -40,7 +40,7 @@ final class RealServers {
     }
 
     static JobFile job(String name) {
-        return JobFile.read(Path.of("../scenarios/src/test/resources/servers", name + ".nomad"));
+        return JobFile.read(Path.of("../trial/src/test/resources/servers", name + ".nomad"));
     }
 
     /** One of the cases of {@code bench/verdicts}. */

@@ -1,4 +1,4 @@
-package io.nonet.trial.internal.observe;
+package io.nonet.scenarios.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

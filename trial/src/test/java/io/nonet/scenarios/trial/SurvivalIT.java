@@ -1,4 +1,4 @@
-package io.nonet.scenarios.nomad;
+package io.nonet.scenarios.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,9 +8,6 @@ import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.scenarios.SmallTopology;
-import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.scenarios.trial.Trial;
-import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFile;
 import java.util.List;
 import org.junit.jupiter.api.Test;
