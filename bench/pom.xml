@@ -36,6 +36,10 @@
             <artifactId>nonet-jobs</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-trial</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.github.java-diff-utils</groupId>
             <artifactId>java-diff-utils</artifactId>
         </dependency>

@@ -181,7 +181,7 @@ public final class AgentRollout {
                         new AgentRestart(cluster, node, agent, AgentRestart.START_LIMIT)::runWithoutCatchingUp);
     }
 
-    /** Writes only those that differ, since a trial may have added to the others. */
+    /** Writes only those that differ, since the needs of jobs may have added to the others. */
     private static void replace(
             Machine machine,
             Map<String, NodeFiles.Text> old,

@@ -48,7 +48,7 @@ public record ClusterLauncher(
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterLauncher.class);
 
-    /** A trial launches several clusters at once. */
+    /** One process may launch several clusters at once. */
     private static final Object LEFTOVERS_LOCK = new Object();
 
     public ClusterLauncher {

@@ -66,7 +66,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     /** Prints the name of each kernel feature that does not work. */
     private static final String PROBE = """
             exec 2>/dev/null
-            echo 'table inet trial { chain c { type nat hook output priority 0; meta l4proto tcp redirect to :1; }; }' |
+            echo 'table inet probe { chain c { type nat hook output priority 0; meta l4proto tcp redirect to :1; }; }' |
                 nft -f - || echo nf_tables
             mount -t tmpfs none /mnt && cd /mnt && mkdir lower upper work all &&
                 mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work none all || echo overlayfs

@@ -23,12 +23,12 @@ final class StallWatch {
 
     /** Returns what the test fails with. A scenario that was only late after a stall proves nothing; a user's test gets a warning. */
     Throwable judge(Throwable failure, boolean isScenario) {
-        // A trial knows what a stall explains.
-        boolean isTrial = !cluster.timeline()
+        // Whoever has recorded results of jobs has already judged what a stall explains.
+        boolean isJudged = !cluster.timeline()
                 .snapshot()
                 .values(Observation.JobTried.class)
                 .isEmpty();
-        if (Machine.totalTimeStalled(cluster).compareTo(before) <= 0 || TestFailure.isAbort(failure) || isTrial) {
+        if (Machine.totalTimeStalled(cluster).compareTo(before) <= 0 || TestFailure.isAbort(failure) || isJudged) {
             return failure;
         }
         if (!isScenario) {

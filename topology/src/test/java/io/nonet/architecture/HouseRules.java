@@ -31,6 +31,9 @@ public final class HouseRules {
             describe("are the facade of a trial", type -> type.getName()
                     .matches("io\\.nonet\\.scenarios\\.trial\\.(Trial|Control|DryRun)(\\$.*)?"));
 
+    private static final DescribedPredicate<JavaClass> CHECKER = JavaClass.Predicates.resideInAnyPackage(
+            "io.nonet.trial..", "io.nonet.scenarios.trial..", "io.nonet.pipeline..");
+
     @ArchTest
     public static final ArchRule packagesHaveNoCycles = slices().matching("io.nonet.(**)")
             .should()
@@ -45,6 +48,16 @@ public final class HouseRules {
                     JavaClass.Predicates.resideInAPackage("io.nonet.docker.internal"))
             // The facade of a trial shares its package with the public values that the parts take.
             .ignoreDependency(TRIAL_FACADE, JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal.."));
+
+    /** The harness works, and can be read, without the checker of jobs that stands on it. Only the command has both. */
+    @ArchTest
+    public static final ArchRule theHarnessDoesNotKnowTheChecker = noClasses()
+            .that(not(CHECKER))
+            .and()
+            .resideOutsideOfPackage("io.nonet.cli..")
+            .should()
+            .dependOnClassesThat(CHECKER)
+            .allowEmptyShould(true);
 
     @ArchTest
     public static final ArchRule nothingSleeps = noClasses().should().callMethodWhere(calls(Thread.class, "sleep"));

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives orders to the scripts in {@code task-traffic}, which change the traffic of tasks on each client. They follow the instances by
- * themselves, since the process that injected a fault may have ended. For this module and for trials only.
+ * themselves, since the process that injected a fault may have ended.
  */
 public record TaskTraffic(Cluster cluster) {
     /** The beginning of the names of their proxies. */

@@ -1,4 +1,4 @@
-/** What trials and reports share about observations, and programs are not promised. */
+/** The files and notes of a run that only Nonet's own modules use. */
 @NullMarked
 package io.nonet.observe.internal;
 

@@ -162,7 +162,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
             step("wait until the service is healthy again", () -> web.awaitHealthy());
             traffic.awaitAnswers();
             premise("requests were answered", () -> assertThat(traffic.answersSince(0))
-                    .isGreaterThanOrEqualTo(WorkloadStory.ENOUGH_ANSWERS));
+                    .isGreaterThanOrEqualTo(WorkloadSteps.ENOUGH_ANSWERS));
             check("no request failed", TimingError.unless(() -> assertThat(traffic.failures())
                     .isEmpty()));
         }

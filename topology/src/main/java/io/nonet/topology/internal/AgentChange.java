@@ -162,7 +162,7 @@ public record AgentChange(Topology from, Topology to) {
                 .toList();
     }
 
-    /** The nodes of a running cluster with the next settings and versions. They keep what a trial has added for its jobs. */
+    /** The nodes of a running cluster with the next settings and versions. They keep what was added for the jobs. */
     public Topology applyTo(Topology running) {
         Topology changed = running;
         for (Agent agent : Agent.values()) {

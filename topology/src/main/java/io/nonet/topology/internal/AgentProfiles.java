@@ -157,7 +157,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 other -> other.name().equals(node.name()) && other.client().equals(node.client()),
                 other -> other.roles().equals(node.roles()) && other.client().equals(node.client()),
                 other -> other.client().equals(node.client()),
-                // A trial has added what the files leave open.
+                // The needs of jobs have added what the files leave open.
                 other -> other.name().equals(node.name()) && completes(node.client(), other.client()),
                 other -> completes(node.client(), other.client()),
                 other -> true);

@@ -3,11 +3,11 @@ package io.nonet.scenarios.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.edit.AdviceEditor;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.trial.internal.edit.AdviceEditor;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;

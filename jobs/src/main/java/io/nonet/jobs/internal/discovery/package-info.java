@@ -1,4 +1,4 @@
-/** How Nonet reads the instances of a service, for trials and for {@code nonet forward}. */
+/** How Nonet reads the instances of a service in Consul and in Nomad. */
 @NullMarked
 package io.nonet.jobs.internal.discovery;
 

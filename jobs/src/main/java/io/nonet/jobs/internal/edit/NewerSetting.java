@@ -91,7 +91,7 @@ public record NewerSetting(String name, String path, String type, Treatment trea
             """.lines().map(NewerSetting::row).toList();
 
     public enum Treatment {
-        /** It has no effect on a trial. */
+        /** It has no effect on how the job runs here. */
         OMIT,
         /** The job runs without it, but may be placed or behave otherwise. The result says so. */
         CAVEAT,

@@ -10,26 +10,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A block or an attribute, with its place in a text in HCL. Positions are indexes in that text. */
-final class Statement {
+public final class Statement {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*|\"[^\"\\n]*\"");
     private static final Pattern LABEL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"|([^\\s{\"/]++)");
     private static final String PLAIN_TEXT = "\"(?:[^\"\\\\$%]++|\\\\.|[$%](?!\\{))*+\"";
     private static final Pattern LITERAL =
             Pattern.compile("[\\d.]+|true|false|null|" + PLAIN_TEXT + "|\\[(?:[\\s,]++|" + PLAIN_TEXT + ")*+]");
 
-    final String text;
-    final String name;
-    final int start;
+    public final String text;
+    public final String name;
+    public final int start;
     /** The position of its equals sign, or of its opening brace. */
-    final int sign;
+    public final int sign;
     /** The statements of a block. */
-    final List<Statement> body = new ArrayList<>();
+    public final List<Statement> body = new ArrayList<>();
 
     private final @Nullable Statement parent;
     private int end;
 
     /** A part of the text, without its end. */
-    record Range(int from, int to) {}
+    public record Range(int from, int to) {}
 
     private Statement(String text, @Nullable Statement parent, String name, int start, int sign) {
         this.text = text;
@@ -44,7 +44,7 @@ final class Statement {
      *
      * @throws NotEditableException if it is not in HCL's own syntax
      */
-    static Statement file(String text) {
+    public static Statement file(String text) {
         Statement file = new Statement(text, null, "", 0, -1);
         file.end = file.readBody();
         if (file.end < text.length()) {
@@ -88,31 +88,31 @@ final class Statement {
         return from + HclLexer.withoutComments(expression).stripTrailing().length();
     }
 
-    boolean isBlock() {
+    public boolean isBlock() {
         return sign < 0 || text.charAt(sign) == '{';
     }
 
     /** The position after its value, or after its closing brace. */
-    int end() {
+    public int end() {
         return end;
     }
 
-    int valueStart() {
+    public int valueStart() {
         return skipBlanks(sign + 1);
     }
 
     /** The value of an attribute, as it is written. */
-    String value() {
+    public String value() {
         return text.substring(valueStart(), end);
     }
 
     /** Whether the value is written out, without a variable or a function. */
-    boolean isLiteral() {
+    public boolean isLiteral() {
         return LITERAL.matcher(value()).matches();
     }
 
     /** Where the entries of a list are. Empty unless the value is a list in brackets that no {@code for} makes. */
-    Optional<List<Range>> entries() {
+    public Optional<List<Range>> entries() {
         int open = valueStart();
         if (!text.startsWith("[", open) || HclLexer.find(text, open + 1, "]") != end - 1) {
             return Optional.empty();
@@ -127,27 +127,27 @@ final class Statement {
                 .filter(all -> all.isEmpty() || !text(all.get(0)).matches("(?s)for\\s.*"));
     }
 
-    String text(Range range) {
+    public String text(Range range) {
         return text.substring(range.from(), range.to());
     }
 
     /** The first label of a block; empty if it has none. */
-    String label() {
+    public String label() {
         Matcher label = LABEL.matcher(text).region(skipBlanks(start + name.length()), sign);
         return !label.lookingAt() ? "" : label.group(1) != null ? label.group(1) : label.group(2);
     }
 
     /** The statements of its body that have this name, and the {@code dynamic} blocks that make such. */
-    List<Statement> named(String wanted) {
+    public List<Statement> named(String wanted) {
         return body.stream().filter(one -> one.kind().equals(wanted)).toList();
     }
 
     /** Its name, or that of the blocks that it makes. */
-    String kind() {
+    public String kind() {
         return isDynamic() ? label() : name;
     }
 
-    boolean isDynamic() {
+    public boolean isDynamic() {
         return isBlock() && name.equals("dynamic");
     }
 
@@ -156,28 +156,28 @@ final class Statement {
         return isDynamic() ? named("content").stream().findFirst().orElse(this) : this;
     }
 
-    Optional<Statement> attribute(String wanted) {
+    public Optional<Statement> attribute(String wanted) {
         return named(wanted).stream().filter(one -> !one.isBlock()).findFirst();
     }
 
     /** The value of one of its attributes without quotation marks; empty if it has none of that name. */
-    String unquoted(String attribute) {
+    public String unquoted(String attribute) {
         return attribute(attribute)
                 .map(one -> one.value().replaceFirst("(?s)^\"(.*)\"$", "$1"))
                 .orElse("");
     }
 
     /** Itself and the blocks around it, the nearest first. */
-    Stream<Statement> outwards() {
+    public Stream<Statement> outwards() {
         return parent == null ? Stream.of() : Stream.concat(Stream.of(this), parent.outwards());
     }
 
     /** All statements in it, at any depth. */
-    Stream<Statement> inwards() {
+    public Stream<Statement> inwards() {
         return body.stream().flatMap(one -> Stream.concat(Stream.of(one), one.inwards()));
     }
 
-    int line() {
+    public int line() {
         return line(start);
     }
 

@@ -1,4 +1,4 @@
-/** Writes advice into the text of a job file. Not part of the API. */
+/** Reads the statements of a job file, and rewrites it for an older Nomad. Not part of the API. */
 @NullMarked
 package io.nonet.jobs.internal.edit;
 

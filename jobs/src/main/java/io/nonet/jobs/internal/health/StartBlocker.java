@@ -3,7 +3,7 @@ package io.nonet.jobs.internal.health;
 import java.time.Duration;
 
 /**
- * What keeps a job from starting, and the one judge of whether waiting for it is still of use. The waits of the library and of a trial only
+ * What keeps a job from starting, and the one judge of whether waiting for it is still of use. The waits only
  * find setbacks. Most are guesses, which end a wait early only where nobody has said how long it may take.
  */
 public enum StartBlocker {

@@ -73,8 +73,8 @@ public final class Uptime {
         this.isWatched = isWatched;
     }
 
-    /** For a start or a recovery in a trial. Checks have no history, so it watches them even after a deployment. */
-    public static Uptime forTrial(JobModel job, Timeline timeline) {
+    /** Returns the rule for a job that starts or recovers. Checks have no history, so it watches them even after a deployment. */
+    public static Uptime forRecovery(JobModel job, Timeline timeline) {
         return new Uptime(job, timeline, SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, false);
     }
 
@@ -193,7 +193,7 @@ public final class Uptime {
                     shortestRun,
                     Collections.min(List.of(Collections.max(crashes).multipliedBy(2), LONGEST_LOOP)));
         }
-        // A template may restart a sound task every few seconds, as under a trial's shortened timers.
+        // A template may restart a healthy task every few seconds, as it does when leases are short.
         boolean followsTemplate = crashes.isEmpty()
                 && state.events().stream()
                                 .filter(EventType.TEMPLATE_RESTART::matches)

@@ -41,7 +41,7 @@ public final class TaskImages {
         try (HostImages host = HostImages.open(TO_INSPECT)) {
             return host.config(name.get());
         } catch (EnvironmentUnusableException e) {
-            // A trial on a running cluster needs no engine.
+            // A job on a running cluster may need no engine.
             return Optional.empty();
         }
     }

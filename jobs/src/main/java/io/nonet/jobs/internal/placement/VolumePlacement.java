@@ -161,7 +161,7 @@ public final class VolumePlacement {
                                     + free.stream()
                                             .filter(one -> one.clients.equals(List.of(client)))
                                             .count())
-                            // Disturbances spare the node of Vault where they can.
+                            // Faults spare the node of Vault where they can.
                             .thenComparing(client -> topology.vaultNode().equals(Optional.of(client))))
                     .filter(client -> hasRoom(client, bundle, free))
                     .findFirst();

@@ -34,7 +34,7 @@ final class EnvironmentLines {
 
     /**
      * Names the lines that only a placeholder can have made: the word alone, a path of it as a name, an empty object, or a field of that.
-     * A disturbance may change the word's last letter.
+     * A test may change the word's last letter.
      */
     private static final String GUARD = " | print | regexReplaceAll"
             + " `(?im)^(?:[^=\\n]*placeholde[^=\\n]*|[^=\\n]*placeholder/.*|\\x7b\\x7d *|map\\[\\]|<nil>)$` `" + NAME

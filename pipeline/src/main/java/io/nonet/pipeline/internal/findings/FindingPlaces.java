@@ -1,7 +1,5 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.jobs.internal.edit.AdviceLines;
-import io.nonet.jobs.internal.outline.NamedLines;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Location;
@@ -9,6 +7,7 @@ import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.report.JobFinding.Place;
 import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.trial.internal.edit.AdviceLines;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,7 +2,6 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobChanges;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.StartBlockerWatch;
 import io.nonet.trial.internal.jobs.TrialJob;

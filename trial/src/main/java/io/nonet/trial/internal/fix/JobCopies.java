@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.fix;
 
-import io.nonet.jobs.internal.edit.AdviceEditor;
 import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobSource;
+import io.nonet.trial.internal.edit.AdviceEditor;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.util.ArrayList;
 import java.util.Comparator;

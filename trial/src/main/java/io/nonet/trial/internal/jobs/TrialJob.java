@@ -77,7 +77,7 @@ public final class TrialJob {
         this.running = SubmittedJobs.of(cluster, planned.spec(), planned.model());
         this.submitted = running;
         this.model = planned.model();
-        this.uptime = Uptime.forTrial(model, cluster.timeline());
+        this.uptime = Uptime.forRecovery(model, cluster.timeline());
         this.startLimit = new JobTimes(planned.spec()).startLimit();
         this.groups = model.groups().stream()
                 .map(group -> Group.of(

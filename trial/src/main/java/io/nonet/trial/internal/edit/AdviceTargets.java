@@ -1,7 +1,9 @@
-package io.nonet.jobs.internal.edit;
+package io.nonet.trial.internal.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.edit.NotEditableException;
+import io.nonet.jobs.internal.edit.Statement;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;

@@ -1,6 +1,8 @@
-package io.nonet.jobs.internal.edit;
+package io.nonet.trial.internal.edit;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.edit.NotEditableException;
+import io.nonet.jobs.internal.edit.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

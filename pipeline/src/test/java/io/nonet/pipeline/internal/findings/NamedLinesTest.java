@@ -1,4 +1,4 @@
-package io.nonet.jobs.internal.outline;
+package io.nonet.pipeline.internal.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

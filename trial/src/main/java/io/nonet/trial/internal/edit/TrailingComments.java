@@ -1,5 +1,6 @@
-package io.nonet.jobs.internal.edit;
+package io.nonet.trial.internal.edit;
 
+import io.nonet.jobs.internal.edit.Statement;
 import io.nonet.topology.internal.HclLexer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,10 @@
-package io.nonet.jobs.internal.model;
+package io.nonet.trial.internal.disturb;
 
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.TaskBlock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.nonet.jobs.internal.model;
+package io.nonet.trial.internal.disturb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.nonet.jobs.internal.outline;
+package io.nonet.pipeline.internal.findings;
 
 import io.nonet.topology.internal.HclLexer;
 import io.nonet.topology.internal.HclLexer.Dialect;

@@ -1,5 +1,7 @@
-package io.nonet.jobs.internal.edit;
+package io.nonet.trial.internal.edit;
 
+import io.nonet.jobs.internal.edit.NotEditableException;
+import io.nonet.jobs.internal.edit.Statement;
 import io.nonet.jobs.internal.edit.Statement.Range;
 import io.nonet.topology.internal.HclLexer;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.nonet.jobs.internal.edit;
+package io.nonet.trial.internal.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
