@@ -104,7 +104,7 @@ record ClusterWaits(Cluster cluster) {
     }
 
     private AgentSystem system(Agent agent) {
-        return agent == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster);
+        return AgentSystem.of(cluster, agent);
     }
 
     private <T> T await(String what, Supplier<T> look, Predicate<T> holds) {

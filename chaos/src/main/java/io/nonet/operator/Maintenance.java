@@ -70,7 +70,7 @@ record Maintenance(Session session) {
                 ? AgentSystem.all(cluster)
                 : agents.stream()
                         .distinct()
-                        .map(agent -> agent == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster))
+                        .map(agent -> AgentSystem.of(cluster, agent))
                         .toList();
         UnfinishedOperation whole = UnfinishedOperation.of(
                 "rotate gossip",

@@ -9,6 +9,7 @@ import io.nonet.operator.internal.Words;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,7 @@ record NodeOperations(Session session) {
 
     private List<String> removedEarlier(List<String> words) {
         Topology topology = cluster().topology();
-        return topology.earlierNodes().stream()
+        return TopologyParts.of(topology).earlierNodes().stream()
                 .flatMap(List::stream)
                 .filter(node -> !topology.nodes().contains(node))
                 .map(NodeSpec::name)

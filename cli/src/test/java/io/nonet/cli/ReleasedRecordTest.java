@@ -9,6 +9,7 @@ import io.nonet.observe.internal.KeptRun;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.model.RunReader;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.TopologyFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ class ReleasedRecordTest {
         Topology labelled =
                 TopologyText.read("seventh", released("topology-label")).orElseThrow();
 
-        assertThat(labelled.like().orElseThrow().folder()).isEqualTo("production");
+        assertThat(TopologyParts.of(labelled).like().orElseThrow().folder()).isEqualTo("production");
         assertThat(settings(labelled)).contains("leave_on_interrupt = true", "deadline = \"1m\"");
         // That cluster has no packet filter, but a replay gets one.
         assertThat(labelled.allow()).containsExactly("all");
@@ -72,7 +73,7 @@ class ReleasedRecordTest {
     }
 
     private static List<String> settings(Topology topology) {
-        return topology.like().orElseThrow().profiles().stream()
+        return TopologyParts.of(topology).like().orElseThrow().profiles().stream()
                 .flatMap(profile -> profile.hcl().lines())
                 .map(String::strip)
                 .toList();

@@ -75,6 +75,10 @@ public class AgentSystem {
         return new AgentSystem(cluster, Agent.NOMAD);
     }
 
+    public static AgentSystem of(Cluster cluster, Agent agent) {
+        return agent == Agent.CONSUL ? consul(cluster) : nomad(cluster);
+    }
+
     /** Consul, if the cluster has that, and Nomad. */
     public static List<AgentSystem> all(Cluster cluster) {
         return cluster.topology().agents().stream()

@@ -8,6 +8,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.VaultAccess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -307,7 +308,7 @@ final class Boot {
             return "";
         }
         return Stream.concat(
-                        topology.like().map(like -> "the settings of " + like.folder()).stream(),
+                        TopologyParts.of(topology).like().map(like -> "the settings of " + like.folder()).stream(),
                         topology.configurationOf(agent, node).stream().map(ConfigurationFile::name))
                 .collect(Collectors.joining(", "));
     }

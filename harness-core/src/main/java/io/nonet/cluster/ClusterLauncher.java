@@ -9,6 +9,7 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.config.MachineFiles;
 import io.nonet.topology.internal.AgentProfiles;
@@ -175,7 +176,7 @@ public record ClusterLauncher(
                 place.name(),
                 place.lacks().stream().map(Capability::words).toList(),
                 provisioner.region(topology.name()),
-                topology.like().map(AgentProfiles::folder),
+                TopologyParts.of(topology).like().map(AgentProfiles::folder),
                 new ClusterDifferences(directory).of(topology, place)));
     }
 

@@ -9,6 +9,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.ClientDisk;
 import io.nonet.topology.internal.NodeFiles;
@@ -129,7 +130,10 @@ public final class NodeChanges {
     static String nextName(Topology topology, NodeSpec like) {
         String prefix = like.name().replaceFirst("-\\d{1,6}$", "") + "-";
         return prefix
-                + Stream.concat(topology.earlierNodes().stream().flatMap(List::stream), topology.nodes().stream())
+                + Stream.concat(
+                                TopologyParts.of(topology).earlierNodes().stream()
+                                        .flatMap(List::stream),
+                                topology.nodes().stream())
                         .map(NodeSpec::name)
                         .filter(name -> name.matches(prefix + "\\d{1,6}"))
                         .mapToInt(name -> Integer.parseInt(name.substring(prefix.length())) + 1)

@@ -32,8 +32,7 @@ public final class NodeResolver {
     }
 
     public static NodeResolver of(Cluster cluster) {
-        return new NodeResolver(
-                cluster, agent -> agent == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster));
+        return new NodeResolver(cluster, agent -> AgentSystem.of(cluster, agent));
     }
 
     /** Like {@link Cluster#nodes}, with the role by which each was chosen. A node comes once for each such role. */

@@ -42,7 +42,7 @@ public final class Reconfiguration {
     private Reconfiguration(Cluster cluster, ConfigurationFile file) {
         this.cluster = cluster;
         this.file = file;
-        this.system = file.agent() == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster);
+        this.system = AgentSystem.of(cluster, file.agent());
         this.procedure = new Procedure(cluster);
         this.folder = "/etc/" + file.agent().label() + ".d";
         this.backup = "/etc/nonet/configure/before-" + file.agent().label();

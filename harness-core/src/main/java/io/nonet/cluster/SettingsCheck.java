@@ -6,6 +6,7 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class SettingsCheck {
     /** @throws MachineException if one does not. On a version that was never tested it only warns, since its report may mean something else */
     static void run(Cluster cluster) {
         Topology topology = cluster.topology();
-        if (topology.like().isEmpty()) {
+        if (TopologyParts.of(topology).like().isEmpty()) {
             return;
         }
         for (AgentSystem system : AgentSystem.all(cluster)) {
@@ -42,7 +43,8 @@ final class SettingsCheck {
                     return;
                 }
                 String words = system.agent().title() + " does not run as Nonet has read "
-                        + topology.like().get().folder() + ": " + String.join("; ", found.differences())
+                        + TopologyParts.of(topology).like().get().folder() + ": "
+                        + String.join("; ", found.differences())
                         + ". This is an error of Nonet's.";
                 if (Release.untested(topology).isEmpty()) {
                     throw new MachineException(

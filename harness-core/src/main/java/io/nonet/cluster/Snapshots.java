@@ -218,7 +218,7 @@ public final class Snapshots {
                         path, "it is the second snapshot of " + snapshot.agent().title() + ". Name only one.");
             }
             // Throws if the cluster lacks that agent.
-            var unused = snapshot.agent() == Agent.CONSUL ? AgentSystem.consul(cluster) : AgentSystem.nomad(cluster);
+            var unused = AgentSystem.of(cluster, snapshot.agent());
             requireNotNewer(snapshot, cluster.topology());
             if (nomad.isForeign(snapshot)) {
                 requireConfined(snapshot, cluster.topology(), jobs);

@@ -18,6 +18,7 @@ import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.AllowList;
@@ -63,10 +64,10 @@ public final class TopologyText {
         if (topology.clientDisks()) {
             label.put("client-disks", true);
         }
-        topology.like().ifPresent(like -> write(like, label.putObject("like")));
+        TopologyParts.of(topology).like().ifPresent(like -> write(like, label.putObject("like")));
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
-        for (List<NodeSpec> earlier : topology.earlierNodes()) {
+        for (List<NodeSpec> earlier : TopologyParts.of(topology).earlierNodes()) {
             ArrayNode then = label.withArray("earlier-nodes").addArray();
             earlier.forEach(node -> write(node, then.addObject()));
         }
@@ -165,32 +166,37 @@ public final class TopologyText {
         }
         try {
             ObjectNode label = JSON.readValue(text, ObjectNode.class);
-            return Optional.of(new Topology(
-                    cluster,
-                    label.path("datacenter").asText(),
-                    label.path("region").asText(),
-                    Optional.of(Subnet.parse(label.path("subnet").asText())),
-                    valuesOf(label.path("nodes")).map(TopologyText::node).toList(),
-                    new Versions(
-                            label.path("consul").asText(), label.path("nomad").asText()),
-                    label.path("raft-multiplier").asInt(),
-                    Set.of(JSON.convertValue(label.withArray("drivers"), Driver[].class)),
-                    List.of(),
-                    // Empty if there is no such field, as in labels that an older version wrote.
-                    List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class)),
-                    label.path("acl").asBoolean(),
-                    label.path("plain-api").asBoolean(),
-                    label.path("offline").asBoolean(),
-                    label.has("allow") ? list(label, "allow", String[].class) : unstated,
-                    label.path("connect").asBoolean(),
-                    label.has("vault"),
-                    label.path("vault").asText(Versions.DEFAULT_VAULT),
-                    label.path("client-disks").asBoolean(),
-                    valuesOf(label.path("earlier-nodes"))
-                            .map(nodes ->
-                                    valuesOf(nodes).map(TopologyText::node).toList())
-                            .toList(),
-                    Optional.ofNullable(label.get("like")).map(TopologyText::like)));
+            return Optional.of(new TopologyParts(
+                            cluster,
+                            label.path("datacenter").asText(),
+                            label.path("region").asText(),
+                            Optional.of(Subnet.parse(label.path("subnet").asText())),
+                            valuesOf(label.path("nodes"))
+                                    .map(TopologyText::node)
+                                    .toList(),
+                            new Versions(
+                                    label.path("consul").asText(),
+                                    label.path("nomad").asText()),
+                            label.path("raft-multiplier").asInt(),
+                            Set.of(JSON.convertValue(label.withArray("drivers"), Driver[].class)),
+                            List.of(),
+                            // Empty if there is no such field, as in labels that an older version wrote.
+                            List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class)),
+                            label.path("acl").asBoolean(),
+                            label.path("plain-api").asBoolean(),
+                            label.path("offline").asBoolean(),
+                            label.has("allow") ? list(label, "allow", String[].class) : unstated,
+                            label.path("connect").asBoolean(),
+                            label.has("vault"),
+                            label.path("vault").asText(Versions.DEFAULT_VAULT),
+                            label.path("client-disks").asBoolean(),
+                            valuesOf(label.path("earlier-nodes"))
+                                    .map(nodes -> valuesOf(nodes)
+                                            .map(TopologyText::node)
+                                            .toList())
+                                    .toList(),
+                            Optional.ofNullable(label.get("like")).map(TopologyText::like))
+                    .toTopology());
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

@@ -26,6 +26,7 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.MachineFile;
 import java.net.InterfaceAddress;
@@ -457,7 +458,7 @@ public final class DockerProvisioner implements Provisioner {
         for (Versions versions :
                 topology.nodes().stream().map(topology::versions).distinct().toList()) {
             Optional<List<Object>> files =
-                    topology.like().map(like -> List.of(like.notes(), like.withheld(), versions));
+                    TopologyParts.of(topology).like().map(like -> List.of(like.notes(), like.withheld(), versions));
             if (files.isPresent() && !validated.contains(files.get())) {
                 try (LoneMachine lone = loneMachine(versions)) {
                     warnings.addAll(AgentValidation.requireAccepted(lone.machine(), versions, topology));

@@ -13,6 +13,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
@@ -235,12 +236,13 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
                 compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));
             }
         }
-        if (topology.like().isPresent()
-                && !topology.like()
+        if (TopologyParts.of(topology).like().isPresent()
+                && !TopologyParts.of(topology)
+                        .like()
                         .map(AgentProfiles::profiles)
-                        .equals(found.like().map(AgentProfiles::profiles))) {
+                        .equals(TopologyParts.of(found).like().map(AgentProfiles::profiles))) {
             differences.add("its agents do not have the settings of "
-                    + topology.like().get().folder());
+                    + TopologyParts.of(topology).like().get().folder());
         }
         if (!topology.configuration().equals(found.configuration())
                 && !topology.configuration().isEmpty()) {

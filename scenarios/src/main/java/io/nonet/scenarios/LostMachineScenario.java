@@ -22,6 +22,7 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.WorkloadSteps;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -50,7 +51,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
     void aFollowersMachineIsLost() {
         RunningJob job = runOnEachMachine();
         Replacement replacement = Replacement.expected(cluster, story);
-        NodeSpec lost = without(leader(AgentSystem.nomad(cluster)), clients()).get(0);
+        NodeSpec lost = without(leader(Agent.NOMAD), clients()).get(0);
         Bound bound = Replacement.bySameLeader(AgentSystem.nomad(cluster).timers(), Duration.ZERO);
         replacement.awaitHeartbeats(List.of(lost));
         lose(lost, injection -> {
@@ -67,7 +68,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
     @DisplayName("the tasks of the lost machine of Nomad's leader wait for the new leader's grace time")
     void theLeadersMachineIsLost() {
         RunningJob job = runOnEachMachine();
-        NodeSpec lost = leader(AgentSystem.nomad(cluster));
+        NodeSpec lost = leader(Agent.NOMAD);
         AgentTimers timers = AgentSystem.nomad(cluster).timers();
         Duration usual = Duration.ofSeconds(
                 Math.round(Replacement.bySameLeader(timers, Duration.ZERO).limit()));

@@ -70,7 +70,7 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     public NodeSpec leader() {
         // Read now, so that no measurement during a fault has to ask the agents.
         var unused = system.timers();
-        return leader(system);
+        return leader(system.agent());
     }
 
     List<NodeSpec> serversLeaderFirst() {

@@ -19,6 +19,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
@@ -192,7 +193,9 @@ class StockAgentsIT {
                 "--cacert $NOMAD_CACERT --cert $NOMAD_CLIENT_CERT --key $NOMAD_CLIENT_KEY "
                         + (kind.agent == Agent.CONSUL ? "$CONSUL_HTTP_ADDR" : "$NOMAD_ADDR"));
         Map<String, String> stock = reference(
-                kind.agent, topology.versions(), kind.role + (topology.like().isPresent() ? kind.behaviour : ""));
+                kind.agent,
+                topology.versions(),
+                kind.role + (TopologyParts.of(topology).like().isPresent() ? kind.behaviour : ""));
         Set<String> fields = new TreeSet<>(own.keySet());
         fields.addAll(stock.keySet());
         return fields.stream()

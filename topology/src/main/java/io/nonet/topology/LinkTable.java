@@ -27,7 +27,7 @@ public final class LinkTable {
 
     private LinkTable(Topology topology) {
         // A link that keeps its port keeps its connections, when other nodes come and go.
-        for (List<NodeSpec> earlier : topology.earlierNodes()) {
+        for (List<NodeSpec> earlier : TopologyParts.of(topology).earlierNodes()) {
             follow(topology.withNodes(earlier));
         }
         follow(topology);

@@ -94,7 +94,7 @@ public final class TopologyBuilder {
         versions = topology.versions();
         raftMultiplier = topology.raftMultiplier();
         drivers = topology.drivers();
-        like = topology.like();
+        like = TopologyParts.of(topology).like();
         files.addAll(topology.configuration());
         nodeVersions.addAll(topology.nodeVersions());
     }
@@ -133,8 +133,8 @@ public final class TopologyBuilder {
 
     /** Gives the agents the behaviour that another topology has from your files. Does nothing if it has none. */
     public TopologyBuilder like(Topology other) {
-        if (other.like().isPresent()) {
-            like = other.like();
+        if (TopologyParts.of(other).like().isPresent()) {
+            like = TopologyParts.of(other).like();
             raftMultiplier = other.raftMultiplier();
         }
         return this;
@@ -303,7 +303,7 @@ public final class TopologyBuilder {
 
     /** The factor for Raft's time-outs: 1 (fastest) to 10. */
     public TopologyBuilder raftMultiplier(int value) {
-        Topology.requireRaftMultiplier(value);
+        TopologyParts.requireRaftMultiplier(value);
         raftMultiplier = value;
         like = like.map(profiles -> profiles.withRaftMultiplier(value));
         return this;
@@ -333,27 +333,28 @@ public final class TopologyBuilder {
      */
     public Topology build() {
         requireDistinctPrefixes();
-        Topology topology = new Topology(
-                name,
-                datacenter,
-                region,
-                subnet,
-                nodes(),
-                versions,
-                raftMultiplier,
-                drivers,
-                files,
-                nodeVersions,
-                acl,
-                plainApi,
-                offline,
-                allow,
-                connect,
-                vault,
-                vaultVersion,
-                clientDisks,
-                List.of(),
-                like);
+        Topology topology = new TopologyParts(
+                        name,
+                        datacenter,
+                        region,
+                        subnet,
+                        nodes(),
+                        versions,
+                        raftMultiplier,
+                        drivers,
+                        files,
+                        nodeVersions,
+                        acl,
+                        plainApi,
+                        offline,
+                        allow,
+                        connect,
+                        vault,
+                        vaultVersion,
+                        clientDisks,
+                        List.of(),
+                        like)
+                .toTopology();
         for (UnaryOperator<Topology> change : versionChanges) {
             topology = change.apply(topology);
         }
@@ -389,7 +390,7 @@ public final class TopologyBuilder {
     }
 
     private TopologyBuilder count(Role role, int count) {
-        Topology.requireCount(role, count);
+        TopologyParts.requireCount(role, count);
         if (like.isPresent()) {
             // The number overrides the derived one.
             grouped.removeIf(node -> node.roles().equals(List.of(role)));

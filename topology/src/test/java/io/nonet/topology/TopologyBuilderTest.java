@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,13 +159,11 @@ class TopologyBuilderTest {
 
     @Test
     void buildingFromATopologyKeepsCustomNodeNames() {
-        var topology = new Topology(
+        var topology = TopologyTest.topology(
                 "x",
                 "dc1",
                 "global",
-                Optional.empty(),
                 List.of(new NodeSpec("alpha", Role.CONSUL_SERVER), new NodeSpec("consul-7", Role.NOMAD_SERVER)),
-                Versions.DEFAULT,
                 1,
                 EnumSet.allOf(Driver.class));
 

@@ -121,7 +121,7 @@ class TopologyTest {
     void engineNetworkIsThatOfTheImage() throws IOException {
         String service = Files.readString(Path.of("../images/rootfs/etc/service/dockerd/run"));
 
-        assertThat(service).contains("--bip " + Topology.ENGINE_BRIDGE.replace(".0/24", ".1/24"));
+        assertThat(service).contains("--bip " + TopologyParts.ENGINE_BRIDGE.replace(".0/24", ".1/24"));
     }
 
     @Test
@@ -188,7 +188,7 @@ class TopologyTest {
     void copiesItsCollections() {
         Set<Driver> drivers = EnumSet.of(Driver.EXEC);
         Topology nine = Topology.nineNodes();
-        var topology = new Topology("x", "dc1", "global", Optional.empty(), nine.nodes(), Versions.DEFAULT, 1, drivers);
+        var topology = topology("x", "dc1", "global", nine.nodes(), 1, drivers);
 
         drivers.add(Driver.DOCKER);
 
@@ -200,14 +200,44 @@ class TopologyTest {
     private static void assertRefused(
             String rule, String name, String datacenter, String region, int raftMultiplier, Set<Driver> drivers) {
         List<NodeSpec> nodes = Topology.nineNodes().nodes();
-        assertThatThrownBy(() -> new Topology(
-                        name, datacenter, region, Optional.empty(), nodes, Versions.DEFAULT, raftMultiplier, drivers))
+        assertThatThrownBy(() -> topology(name, datacenter, region, nodes, raftMultiplier, drivers))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageStartingWith(rule + ": ");
     }
 
     private static Topology withNodes(List<NodeSpec> nodes) {
-        return new Topology(
-                "x", "dc1", "global", Optional.empty(), nodes, Versions.DEFAULT, 1, EnumSet.allOf(Driver.class));
+        return topology("x", "dc1", "global", nodes, 1, EnumSet.allOf(Driver.class));
+    }
+
+    /** A topology that no builder has checked or ordered. */
+    static Topology topology(
+            String name,
+            String datacenter,
+            String region,
+            List<NodeSpec> nodes,
+            int raftMultiplier,
+            Set<Driver> drivers) {
+        return new TopologyParts(
+                        name,
+                        datacenter,
+                        region,
+                        Optional.empty(),
+                        nodes,
+                        Versions.DEFAULT,
+                        raftMultiplier,
+                        drivers,
+                        List.of(),
+                        List.of(),
+                        false,
+                        false,
+                        false,
+                        List.of(),
+                        false,
+                        false,
+                        Versions.DEFAULT_VAULT,
+                        false,
+                        List.of(),
+                        Optional.empty())
+                .toTopology();
     }
 }

@@ -13,6 +13,7 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.ComponentNames;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
         Optional<Topology> file = options.inFile();
         if (options.choosesLayout()) {
             Topology chosen = options.temporary(scenario.topology().name());
-            if (chosen.like().isPresent()) {
+            if (TopologyParts.of(chosen).like().isPresent()) {
                 return like(chosen, scenario, options, context);
             }
             List<String> lacks = scenario.lacks(chosen);
@@ -92,7 +93,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
     /** The user's cluster, with more clients if that is all it lacks. Otherwise the scenario's own nodes, with the user's behaviour. */
     private static Topology like(
             Topology chosen, ScenarioDescription scenario, TopologyChoice options, CliContext context) {
-        String folder = chosen.like().orElseThrow().folder();
+        String folder = TopologyParts.of(chosen).like().orElseThrow().folder();
         Topology own = scenario.topology();
         Needs needs = scenario.test().getAnnotation(Needs.class);
         if (needs != null) {

@@ -16,6 +16,7 @@ import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFact;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,7 @@ public final class SelftestCommand extends CliCommand {
                 .acl(false)
                 .plainApi(false)
                 .build();
-        if (topology.like().isPresent()) {
+        if (TopologyParts.of(topology).like().isPresent()) {
             throw wrong(
                     "like in " + options.choice().fileName().orElseThrow()
                             + ": expected without selftest, which tries versions on the usual nine nodes; --no-config ignores that file");

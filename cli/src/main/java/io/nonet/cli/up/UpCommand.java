@@ -36,6 +36,7 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.TopologyFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -189,7 +190,7 @@ public final class UpCommand extends CliCommand {
             return finish(running.get().name(), jobs, wanted);
         }
         warn(Release.warnings(chosen));
-        if (chosen.like().isEmpty() && jobs.isEmpty()) {
+        if (TopologyParts.of(chosen).like().isEmpty() && jobs.isEmpty()) {
             provider.requireCloudFor("--dry-run");
         } else if (dryRun) {
             choice().listing().forEach(json ? terminal::say : terminal::print);

@@ -199,7 +199,7 @@ final class ServiceLookup {
     /** @param needsLeader whether a server keeps the question waiting while it has no leader, so that more time would not help */
     private <T> Optional<T> ask(Agent agent, boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
         Cluster now = cluster.now();
-        AgentSystem system = agent == Agent.CONSUL ? AgentSystem.consul(now) : AgentSystem.nomad(now);
+        AgentSystem system = AgentSystem.of(now, agent);
         Set<NodeSpec> servers = new LinkedHashSet<>();
         Optional.ofNullable(answering.remove(agent))
                 .filter(system.servers()::contains)

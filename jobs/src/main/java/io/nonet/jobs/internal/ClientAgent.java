@@ -8,6 +8,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.ServiceControl;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.TopologyParts;
 
 /** What stopping the Nomad agent of a client does, by the agent's own report. */
 public record ClientAgent(Cluster cluster, NodeSpec client) {
@@ -35,7 +36,7 @@ public record ClientAgent(Cluster cluster, NodeSpec client) {
     /** The service is stopped with SIGINT on a cluster like the user's, and elsewhere if the agent leaves on that. */
     private boolean leaves(JsonNode settings) {
         return settings.path("LeaveOnInt").asBoolean()
-                || (cluster.topology().like().isEmpty()
+                || (TopologyParts.of(cluster.topology()).like().isEmpty()
                         && settings.path("LeaveOnTerm").asBoolean());
     }
 

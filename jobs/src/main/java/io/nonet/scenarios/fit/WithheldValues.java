@@ -4,6 +4,7 @@ import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.RevealedValues;
 import java.util.List;
@@ -34,8 +35,11 @@ final class WithheldValues {
                     jobs.stream().anyMatch(job -> job.file().hcl().contains(value)) || (!isSecret && !about.isEmpty()));
         });
         boolean lacksRegion = base.nomadClients().stream()
-                .anyMatch(client -> MissingValue.isIn(
-                        base.like().orElseThrow().withheld(client).getOrDefault("region", "")));
+                .anyMatch(client -> MissingValue.isIn(TopologyParts.of(base)
+                        .like()
+                        .orElseThrow()
+                        .withheld(client)
+                        .getOrDefault("region", "")));
         return lacksRegion && base.region().equals("global") ? ClusterFit.withRegion(topology, jobs) : topology;
     }
 }

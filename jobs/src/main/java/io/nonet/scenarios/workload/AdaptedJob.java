@@ -22,6 +22,7 @@ import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,7 @@ public record AdaptedJob(
                 .withSettingsOf(isDefault ? file.hcl() : "")
                 .caveats(fact -> isDefault || fact.holdsIn(topology));
         job = job.with(file.needs(), job.spec, new Substitutes(false, List.of(), caveats));
-        return topology.like().isEmpty()
+        return TopologyParts.of(topology).like().isEmpty()
                 ? job.adapted()
                 : NeutralSubstitutes.ofDrivers(
                         NeutralSubstitutes.ofVariables(job, topology).adapted(), topology);
@@ -426,7 +427,7 @@ public record AdaptedJob(
      * user's cluster. Stand-ins do not change it. The type of the elements is not part of the API.
      */
     public List<Obstacle> refusals(Topology topology) {
-        if (topology.like().isEmpty() || !unset.isEmpty()) {
+        if (TopologyParts.of(topology).like().isEmpty() || !unset.isEmpty()) {
             return List.of();
         }
         return new Refusals(
@@ -482,7 +483,7 @@ public record AdaptedJob(
         } catch (JobFileException e) {
             return Optional.empty();
         }
-        boolean isConfigured = topology.like().isPresent()
+        boolean isConfigured = TopologyParts.of(topology).like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
         return JobValidation.errors(machine, fitted, isConfigured);
     }

@@ -16,6 +16,7 @@ import io.nonet.observe.internal.Notes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
@@ -74,8 +75,9 @@ final class ClientRestart {
         machine.write(files);
         if (registry.isGiven() && cluster.topology().drivers(machine.node()).contains(Driver.DOCKER)) {
             if (registry.login().isPresent()) {
-                String plugins =
-                        cluster.topology().like().isPresent() ? NodeFiles.behaviour(Agent.NOMAD) : NodeFiles.NOMAD;
+                String plugins = TopologyParts.of(cluster.topology()).like().isPresent()
+                        ? NodeFiles.behaviour(Agent.NOMAD)
+                        : NodeFiles.NOMAD;
                 machine.run(
                         TIMEOUT,
                         "cannot give Nomad the registry login",

@@ -12,6 +12,7 @@ import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.operator.Operator;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -138,7 +139,8 @@ public interface ClusterStory {
     }
 
     /** Finds the leader that all servers of a system agree on, as a step. */
-    default NodeSpec leader(AgentSystem system) {
-        return step("find the leader that all servers agree on", () -> system.leader());
+    default NodeSpec leader(Agent agent) {
+        return step("find the leader that all servers agree on", () -> AgentSystem.of(cluster(), agent)
+                .leader());
     }
 }

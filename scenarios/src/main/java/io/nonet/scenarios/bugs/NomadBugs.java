@@ -114,7 +114,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 .hasSize(1);
         premise("one run has begun, and later ones are skipped", staysSo(), oneRun);
         AgentSystem nomad = AgentSystem.nomad(cluster);
-        nomad.restart(leader(nomad));
+        nomad.restart(leader(Agent.NOMAD));
         awaitReady();
         verify("there is still one run", staysSo(), oneRun);
     }

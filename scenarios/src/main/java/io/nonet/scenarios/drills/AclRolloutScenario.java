@@ -137,7 +137,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
         }
         ClusterClients.of(cluster)
                 .useOperatorToken(
-                        Agent.NOMAD, secret(cluster.shell(leader(nomad)).run("nomad acl bootstrap -json")));
+                        Agent.NOMAD, secret(cluster.shell(leader(Agent.NOMAD)).run("nomad acl bootstrap -json")));
         for (NodeSpec client : clients()) {
             configure.accept(client);
             nomad.restart(client);

@@ -44,7 +44,7 @@ record GossipRotationScenario(Cluster cluster, Story story) implements ClusterSt
             GossipRotation rotation = GossipRotation.on(cluster, AgentSystem.consul(cluster));
             try (Injection killed = takeAway(away)) {
                 rotation.install();
-                cluster.shell(leader(AgentSystem.consul(cluster))).run("consul members -status=failed");
+                cluster.shell(leader(Agent.CONSUL)).run("consul members -status=failed");
                 step("start the agent again", killed::heal);
             }
             step("wait until it is a member again", await("a member", Polling.READY_AGAIN), () -> requireMember(away));
@@ -73,7 +73,7 @@ record GossipRotationScenario(Cluster cluster, Story story) implements ClusterSt
             drill.missed(
                     GOAL,
                     () -> requireMember(away),
-                    leader(AgentSystem.consul(cluster)),
+                    leader(Agent.CONSUL),
                     Service.CONSUL,
                     "No installed keys could decrypt");
         }

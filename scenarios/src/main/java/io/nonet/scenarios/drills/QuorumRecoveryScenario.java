@@ -89,7 +89,7 @@ record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterSt
 
     /** Returns the server that is left. */
     private NodeSpec loseQuorum(Drill drill, AgentSystem system) {
-        NodeSpec leader = leader(system);
+        NodeSpec leader = leader(system.agent());
         NodeSpec survivor = without(leader, system.servers()).get(0);
         Map<String, String> old = drill.writes(system.agent()).acknowledged();
         premise(survivor.name() + " has the writes so far", await("the writes", SOON), () -> assertThat(

@@ -13,6 +13,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Observation;
 import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.ClusterStory;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.time.Duration;
@@ -45,7 +46,7 @@ record ServerReplacementScenario(Cluster cluster, Story story) implements Cluste
                                 operator.addNode(system.agent().servers().label()));
                 awaitReady();
                 for (AgentSystem system : AgentSystem.all(cluster)) {
-                    cluster.shell(leader(system)).run(system.agent().label() + " operator raft list-peers");
+                    cluster.shell(leader(system.agent())).run(system.agent().label() + " operator raft list-peers");
                     operator.removeNodes(system.inRollingOrder(old).get(0).name());
                 }
                 awaitReady();
@@ -66,7 +67,7 @@ record ServerReplacementScenario(Cluster cluster, Story story) implements Cluste
             List<NodeSpec> old = consul.servers();
             // No new server counts as healthy now, like one that has much data to catch up on. A long stabilization
             // time would not do: autopilot ignores it until the leader has led for that long.
-            cluster.shell(leader(consul)).run("consul operator autopilot set-config -last-contact-threshold=1ns");
+            cluster.shell(leader(Agent.CONSUL)).run("consul operator autopilot set-config -last-contact-threshold=1ns");
             for (NodeSpec server : old.subList(0, 2)) {
                 operator().withoutWaiting().addNode(Role.CONSUL_SERVER.label());
                 step("switch " + server.name() + " off at once", Machine.of(cluster, server)::powerOff);

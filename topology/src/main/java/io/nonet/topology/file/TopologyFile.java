@@ -8,6 +8,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.internal.YamlReader;
 import io.nonet.topology.file.internal.YamlReader.Value;
 import io.nonet.topology.internal.StatedProfile;
@@ -200,7 +201,7 @@ public final class TopologyFile {
             counts.forEach(Runnable::run);
             groups.all().forEach(builder::group);
             Topology stated = requireStatedConsul(builder.build());
-            if (profiles.isEmpty() || stated.like().isPresent()) {
+            if (profiles.isEmpty() || TopologyParts.of(stated).like().isPresent()) {
                 return stated;
             }
             Topology alike = StatedProfile.apply(fileName, profiles, stated);

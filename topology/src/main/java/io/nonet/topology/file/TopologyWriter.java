@@ -9,6 +9,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.ComponentNames;
 import io.nonet.topology.internal.StatedProfile;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ final class TopologyWriter {
         unless(usual.region(), "region", topology.region());
         topology.subnet().ifPresent(subnet -> line(0, "subnet", quoted(subnet.toString())));
         if (topology.raftMultiplier() != usual.raftMultiplier()
-                && topology.like().isEmpty()) {
+                && TopologyParts.of(topology).like().isEmpty()) {
             line(0, "raft-multiplier", topology.raftMultiplier());
         }
         if (!topology.drivers().equals(usual.drivers())) {

@@ -5,6 +5,7 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.AgentProfiles.Profile;
 import java.util.ArrayList;
@@ -85,8 +86,9 @@ public record AgentChange(Topology from, Topology to) {
                     false));
         }
         boolean isAll = found.isEmpty() && !changesText();
-        from.like()
-                .flatMap(today -> to.like().flatMap(next -> today.withheld()
+        TopologyParts.of(from)
+                .like()
+                .flatMap(today -> TopologyParts.of(to).like().flatMap(next -> today.withheld()
                         .sources()
                         .unreadChanges(next.withheld().sources(), isAll)))
                 .ifPresent(words -> found.add(new Difference(Agent.NOMAD, "files", "", words, false)));
@@ -114,7 +116,7 @@ public record AgentChange(Topology from, Topology to) {
 
     private static List<String> texts(Topology topology) {
         return profiles(topology).stream()
-                .flatMap(profile -> topology.like().orElseThrow().texts(profile).stream())
+                .flatMap(profile -> TopologyParts.of(topology).like().orElseThrow().texts(profile).stream())
                 .map(AgentText::text)
                 .toList();
     }
@@ -124,7 +126,7 @@ public record AgentChange(Topology from, Topology to) {
     }
 
     private static List<Profile> profiles(Topology topology) {
-        return topology.like().map(AgentProfiles::profiles).orElse(List.of());
+        return TopologyParts.of(topology).like().map(AgentProfiles::profiles).orElse(List.of());
     }
 
     private static List<String> names(Profile profile) {
@@ -170,10 +172,10 @@ public record AgentChange(Topology from, Topology to) {
                     ? changed.withVersion(agent, to.versions().of(agent))
                     : changed;
         }
-        if (running.like().isEmpty() || profiles(from).equals(profiles(to))) {
+        if (TopologyParts.of(running).like().isEmpty() || profiles(from).equals(profiles(to))) {
             return changed;
         }
-        AgentProfiles today = running.like().get();
+        AgentProfiles today = TopologyParts.of(running).like().get();
         List<Profile> mapped = new ArrayList<>();
         for (int i = 0; i < today.profiles().size(); i++) {
             Profile own = today.profiles().get(i);
@@ -189,7 +191,8 @@ public record AgentChange(Topology from, Topology to) {
                                                     .toList())
                                     .with(staying(own)));
         }
-        AgentProfiles next = new AgentProfiles(to.like().orElseThrow().folder(), mapped, List.of());
+        AgentProfiles next =
+                new AgentProfiles(TopologyParts.of(to).like().orElseThrow().folder(), mapped, List.of());
         List<NodeSpec> nodes = new ArrayList<>();
         List<Profile> ofNodes = new ArrayList<>();
         for (NodeSpec node : running.nodes()) {

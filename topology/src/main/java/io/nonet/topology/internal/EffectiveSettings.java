@@ -3,6 +3,7 @@ package io.nonet.topology.internal;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,8 @@ public final class EffectiveSettings {
 
     /** Returns only the settings that an agent has from the user's {@code --like} folder. */
     public static AgentSettings fromUser(Topology topology, NodeSpec node, Agent agent) {
-        List<FilteredFile> files = topology.like().orElseThrow().files(agent, node);
+        List<FilteredFile> files =
+                TopologyParts.of(topology).like().orElseThrow().files(agent, node);
         return merge(
                 topology,
                 node,

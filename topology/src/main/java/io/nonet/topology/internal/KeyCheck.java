@@ -3,6 +3,7 @@ package io.nonet.topology.internal;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +41,10 @@ public final class KeyCheck {
     }
 
     private String placeIn(String refusal, NodeSpec node) {
-        List<String> files = topology.like().orElseThrow().files(agent, node).stream()
+        List<String> files = TopologyParts.of(topology).like().orElseThrow().files(agent, node).stream()
                 .map(FilteredFile::name)
                 .toList();
-        return topology.like().orElseThrow().notes().stream()
+        return TopologyParts.of(topology).like().orElseThrow().notes().stream()
                 .filter(note -> note.outcome() == AgentProfiles.Outcome.HONOURED
                         && note.agent() == agent
                         && files.contains(note.place().replaceFirst(":\\d+$", "")))

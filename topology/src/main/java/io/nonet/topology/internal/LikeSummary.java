@@ -6,6 +6,7 @@ import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
 import java.util.ArrayList;
@@ -29,10 +30,10 @@ public final class LikeSummary {
 
     /** A few lines; none for a cluster without such files. */
     public static List<String> brief(Topology topology) {
-        if (topology.like().isEmpty()) {
+        if (TopologyParts.of(topology).like().isEmpty()) {
             return List.of();
         }
-        AgentProfiles profiles = topology.like().get();
+        AgentProfiles profiles = TopologyParts.of(topology).like().get();
         List<Note> notes = notes(topology);
         List<String> lines =
                 new ArrayList<>(List.of("like " + profiles.folder() + ": " + String.join("; ", shape(topology))));
@@ -121,7 +122,7 @@ public final class LikeSummary {
      */
     public static void requireNoKeyOfOtherVersion(Topology topology, Agent agent) {
         String version = topology.versions().of(agent);
-        List<String> places = topology.like().stream()
+        List<String> places = TopologyParts.of(topology).like().stream()
                 .flatMap(like -> like.notes().stream())
                 .filter(note -> note.outcome() == Outcome.HONOURED
                         && note.agent() == agent
@@ -131,7 +132,10 @@ public final class LikeSummary {
                 .distinct()
                 .toList();
         if (!places.isEmpty()) {
-            throw new TopologyException(topology.like().orElseThrow().folder(), "keys of that version", places.get(0))
+            throw new TopologyException(
+                            TopologyParts.of(topology).like().orElseThrow().folder(),
+                            "keys of that version",
+                            places.get(0))
                     .saying(
                             agent.title() + " " + version
                                     + " would not start with this. Choose the version that you run:",
@@ -171,10 +175,10 @@ public final class LikeSummary {
 
     /** Nothing is honoured that no agent of this topology runs with. */
     private static List<Note> notes(Topology topology) {
-        if (topology.like().isEmpty()) {
+        if (TopologyParts.of(topology).like().isEmpty()) {
             return List.of();
         }
-        AgentProfiles profiles = topology.like().get();
+        AgentProfiles profiles = TopologyParts.of(topology).like().get();
         Map<Agent, List<AgentSettings>> running = new EnumMap<>(Agent.class);
         Map<Agent, List<AgentSetting>> given = new EnumMap<>(Agent.class);
         for (Agent agent : Agent.values()) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import java.util.Optional;
 
 /** What Nomad's agent needs in either mode. One agent may have both. */
@@ -57,7 +58,8 @@ abstract class NomadComponent implements Component {
     /** The vendor's unit stops Nomad with SIGINT. Runit sends SIGTERM if this script fails. */
     private static String stopScript(Topology topology) {
         String ifAskedFor = "grep -Eqs '^[^#/]*leave_on_interrupt\"? *[=:] *\"?true' /etc/nomad.d/user-* && ";
-        return "#!/bin/sh\n" + (topology.like().isPresent() ? "" : ifAskedFor) + "kill -INT \"$(cat supervise/pid)\"\n";
+        return "#!/bin/sh\n" + (TopologyParts.of(topology).like().isPresent() ? "" : ifAskedFor)
+                + "kill -INT \"$(cat supervise/pid)\"\n";
     }
 
     /**

@@ -3,6 +3,7 @@ package io.nonet.topology.internal;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentProfiles.Profile;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -56,7 +57,7 @@ final class RehearsalAgents {
     /** A sentence for each system, which says what its agents get. */
     List<String> words() {
         return from.agents().stream()
-                .filter(any -> from.like().isPresent())
+                .filter(any -> TopologyParts.of(from).like().isPresent())
                 .map(agent -> agent.title()
                         + (areUsers(agent)
                                 ? " gets your text, and only the ACLs, encryption and ports that it has"
@@ -65,8 +66,9 @@ final class RehearsalAgents {
     }
 
     private Stream<Profile> kinds(Agent... agents) {
-        return from.like().stream().flatMap(like -> like.profiles().stream()).filter(kind -> List.of(agents)
-                .contains(kind.agent()));
+        return TopologyParts.of(from).like().stream()
+                .flatMap(like -> like.profiles().stream())
+                .filter(kind -> List.of(agents).contains(kind.agent()));
     }
 
     private Stream<RehearsalAgent> today(Agent... agents) {
@@ -101,7 +103,7 @@ final class RehearsalAgents {
 
     private RehearsalAgent of(List<Profile> kinds, boolean isNext, boolean callsOwnConsul) {
         List<Profile> own = isNext ? kinds.stream().map(counterpart).toList() : kinds;
-        AgentProfiles profiles = (isNext ? to : from).like().orElseThrow();
+        AgentProfiles profiles = TopologyParts.of(isNext ? to : from).like().orElseThrow();
         Agent agent = kinds.get(0).agent();
         return new RehearsalAgent(
                 agent,
@@ -109,7 +111,9 @@ final class RehearsalAgents {
                 Merge.of(agent, own.stream().map(profiles::stated).toList()),
                 Merge.of(
                         agent,
-                        kinds.stream().map(from.like().orElseThrow()::stated).toList()),
+                        kinds.stream()
+                                .map(TopologyParts.of(from).like().orElseThrow()::stated)
+                                .toList()),
                 callsOwnConsul);
     }
 
@@ -135,10 +139,11 @@ final class RehearsalAgents {
     private Map<String, RehearsalAgent> agents(Topology running, boolean isNext) {
         Map<String, RehearsalAgent> agents = new HashMap<>();
         for (Agent agent : running.agents().stream().filter(this::areUsers).toList()) {
-            AgentProfiles like = running.like().orElseThrow();
+            AgentProfiles like = TopologyParts.of(running).like().orElseThrow();
             for (NodeSpec node : running.nodes(agent)) {
                 List<Profile> kinds = like.roles(agent, node).keySet().stream()
-                        .map(kind -> from.like()
+                        .map(kind -> TopologyParts.of(from)
+                                .like()
                                 .orElseThrow()
                                 .profiles()
                                 .get(like.profiles().indexOf(kind)))

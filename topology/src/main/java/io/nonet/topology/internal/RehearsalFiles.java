@@ -8,6 +8,7 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,8 @@ public final class RehearsalFiles {
                 new NodeFiles(topology, own, addresses, LinkTable.of(topology).at(own), secrets);
         writeComponents(own, files);
         for (Agent agent : Agent.values()) {
-            if (topology.like().isPresent() && own.runs(agent)) {
-                UserBehaviour.apply(topology.like().get(), files, agent, areUsers(agent));
+            if (TopologyParts.of(topology).like().isPresent() && own.runs(agent)) {
+                UserBehaviour.apply(TopologyParts.of(topology).like().get(), files, agent, areUsers(agent));
                 of(agent, own).ifPresent(written -> new RehearsalNode(this, written, files).write());
             }
         }

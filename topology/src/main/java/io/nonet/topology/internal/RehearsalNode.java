@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
+import io.nonet.topology.TopologyParts;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -122,7 +123,7 @@ record RehearsalNode(RehearsalFiles all, RehearsalAgent written, NodeFiles files
         String key = setting.key();
         String value = setting.text();
         if (key.matches("(node_meta|ui\\.label)\\..*")) {
-            return Optional.of(files.topology
+            return Optional.of(TopologyParts.of(files.topology)
                     .like()
                     .orElseThrow()
                     .settings(written.agent(), files.node)

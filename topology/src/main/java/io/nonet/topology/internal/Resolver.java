@@ -4,6 +4,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,7 @@ final class Resolver implements Component {
 
     /** Those of Consul, also in the user's files. No name in them is asked for outside, where it could lead to the real cluster. */
     static List<String> domains(Topology topology) {
-        Stream<AgentSetting> ofProfiles = topology.like().stream()
+        Stream<AgentSetting> ofProfiles = TopologyParts.of(topology).like().stream()
                 .flatMap(like -> like.profiles().stream())
                 .flatMap(profile -> profile.files().stream())
                 .flatMap(file -> file.settings().stream());

@@ -4,6 +4,7 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public final class RevealedValues {
 
     /** Returns a copy of the topology whose clients have the chosen values. */
     public static Topology reveal(Topology topology, Choice choice) {
-        AgentProfiles like = topology.like().orElseThrow();
+        AgentProfiles like = TopologyParts.of(topology).like().orElseThrow();
         UnaryOperator<NodeSpec> change = node -> node.is(Role.NOMAD_CLIENT)
                 ? new NodeSpec(node.name(), node.runs(), with(node.client(), like.withheld(node), choice))
                 : node;

@@ -4,6 +4,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentChange.Difference;
 import io.nonet.topology.internal.AgentProfiles.Profile;
 import io.nonet.topology.internal.AgentSetting.Form;
@@ -83,7 +84,7 @@ record SettingChanges(AgentChange change, RehearsalAgents written) {
 
     /** The settings that lack a value, and so get their default. */
     private static List<AgentSetting> open(Topology topology, Profile profile) {
-        return topology.like().orElseThrow().texts(profile).stream()
+        return TopologyParts.of(topology).like().orElseThrow().texts(profile).stream()
                 .flatMap(text -> ConfigurationReader.read(text.file(), text.text()).stream()
                         .filter(setting -> setting.form() != Form.BLOCK)
                         .filter(setting -> MissingValue.isIn(setting.text())
@@ -102,7 +103,7 @@ record SettingChanges(AgentChange change, RehearsalAgents written) {
     /** The settings that count, by their keys. */
     private static Map<String, AgentSetting> stated(Topology topology, Profile profile) {
         Map<String, AgentSetting> byKey = new LinkedHashMap<>();
-        AgentSettings.innermost(topology.like().orElseThrow().stated(profile)).stream()
+        AgentSettings.innermost(TopologyParts.of(topology).like().orElseThrow().stated(profile)).stream()
                 .filter(setting -> setting.form() != Form.BLOCK
                         || SettingTable.find(profile.agent(), setting)
                                 .filter(Row::isBlock)
@@ -154,7 +155,8 @@ record SettingChanges(AgentChange change, RehearsalAgents written) {
         // Only metadata and labels are masked.
         return Optional.of(
                 setting.key().matches("(node_meta|ui\\.label)\\..*")
-                        ? topology.like()
+                        ? TopologyParts.of(topology)
+                                .like()
                                 .orElseThrow()
                                 .settings(profile.agent(), node)
                                 .last(setting.key())

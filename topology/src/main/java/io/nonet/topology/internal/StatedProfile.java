@@ -4,6 +4,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentProfiles.Profile;
 import io.nonet.topology.internal.SettingTable.Treatment;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
     /** Those of all agents; none if the topology is not like a user's cluster. */
     public static List<StatedProfile> of(Topology topology) {
         List<StatedProfile> stated = new ArrayList<>();
-        topology.like().ifPresent(like -> {
+        TopologyParts.of(topology).like().ifPresent(like -> {
             for (Agent agent : topology.agents()) {
                 Map<String, List<String>> bySettings = new LinkedHashMap<>();
                 for (NodeSpec node : topology.nodes(agent)) {
@@ -78,26 +79,27 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
                         topology.nodes(agent.servers()).stream().mapToInt(server -> like.raftMultiplier(agent, server)))
                 .max()
                 .orElseThrow();
-        return new Topology(
-                topology.name(),
-                topology.datacenter(),
-                topology.region(),
-                topology.subnet(),
-                nodes,
-                topology.versions(),
-                raftMultiplier,
-                topology.drivers(),
-                topology.configuration(),
-                topology.nodeVersions(),
-                topology.acl(),
-                topology.plainApi(),
-                topology.offline(),
-                topology.allow(),
-                topology.connect(),
-                topology.vault(),
-                topology.vaultVersion(),
-                topology.clientDisks(),
-                topology.earlierNodes(),
-                Optional.of(like));
+        return new TopologyParts(
+                        topology.name(),
+                        topology.datacenter(),
+                        topology.region(),
+                        topology.subnet(),
+                        nodes,
+                        topology.versions(),
+                        raftMultiplier,
+                        topology.drivers(),
+                        topology.configuration(),
+                        topology.nodeVersions(),
+                        topology.acl(),
+                        topology.plainApi(),
+                        topology.offline(),
+                        topology.allow(),
+                        topology.connect(),
+                        topology.vault(),
+                        topology.vaultVersion(),
+                        topology.clientDisks(),
+                        TopologyParts.of(topology).earlierNodes(),
+                        Optional.of(like))
+                .toTopology();
     }
 }

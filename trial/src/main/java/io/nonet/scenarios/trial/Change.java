@@ -3,6 +3,7 @@ package io.nonet.scenarios.trial;
 import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentChange;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -63,9 +64,12 @@ public final class Change {
 
     AgentChange on(Topology running) {
         Topology from = files.isEmpty() ? running : withVersionsOf(running, files.get(0));
-        if (!from.like().map(like -> like.profiles()).equals(running.like().map(like -> like.profiles()))) {
-            throw new IllegalArgumentException(
-                    "Expected a cluster like " + from.like().orElseThrow().folder() + ", found another");
+        if (!TopologyParts.of(from)
+                .like()
+                .map(like -> like.profiles())
+                .equals(TopologyParts.of(running).like().map(like -> like.profiles()))) {
+            throw new IllegalArgumentException("Expected a cluster like "
+                    + TopologyParts.of(from).like().orElseThrow().folder() + ", found another");
         }
         Topology to = files.isEmpty() ? running : withVersionsOf(running, files.get(1));
         for (Map.Entry<Agent, String> version : versions.entrySet()) {

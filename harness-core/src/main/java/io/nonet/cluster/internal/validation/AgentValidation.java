@@ -5,6 +5,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.KeyCheck;
@@ -54,7 +55,7 @@ public final class AgentValidation {
             }
             if (!errors.isEmpty()) {
                 throw new TopologyException(
-                                topology.like().orElseThrow().folder(),
+                                TopologyParts.of(topology).like().orElseThrow().folder(),
                                 "settings that the agent accepts",
                                 errors.get(0))
                         .saying(wouldNot + ". Correct it:", errors);
@@ -82,10 +83,10 @@ public final class AgentValidation {
                         ? new KeyCheck(next, agent, program).refusedValues(next.nodes(agent))
                         : Optional.of(refusals.stream().map(Refusal::text).collect(Collectors.joining("; "))))
                 .map(words -> agent.title() + " " + program.version() + " would not start with "
-                        + next.like().orElseThrow().folder() + ": " + words);
+                        + TopologyParts.of(next).like().orElseThrow().folder() + ": " + words);
     }
 
     private static List<Refusal> refusals(InstalledAgent program, Topology topology) {
-        return TextCheck.refusals(topology.like().orElseThrow(), program.agent(), program);
+        return TextCheck.refusals(TopologyParts.of(topology).like().orElseThrow(), program.agent(), program);
     }
 }

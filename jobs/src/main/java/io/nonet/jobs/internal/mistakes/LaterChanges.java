@@ -11,6 +11,7 @@ import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFact;
 import io.nonet.topology.VersionFacts;
 import java.util.LinkedHashMap;
@@ -93,7 +94,7 @@ public final class LaterChanges {
 
     /** Those with which no client of this topology starts the job, although Nomad accepts it. */
     List<Obstacle> mistakesOn(Topology topology) {
-        boolean isConfigured = topology.like().isPresent()
+        boolean isConfigured = TopologyParts.of(topology).like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
         return words(
                 fact -> fact.holdsIn(topology)

@@ -13,6 +13,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentSettings;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.WithheldSettings;
@@ -108,8 +109,11 @@ public final class ClientOffer {
         Optional<String> value = settings.text(key).or(() -> ClientProperties.usual(property));
         if (value.filter(text -> text.startsWith(WithheldSettings.MASK)).isPresent()) {
             // A running cluster no longer has the stated value.
-            Optional<String> stated = Optional.ofNullable(
-                    topology.like().orElseThrow().withheld(client).get(key));
+            Optional<String> stated = Optional.ofNullable(TopologyParts.of(topology)
+                    .like()
+                    .orElseThrow()
+                    .withheld(client)
+                    .get(key));
             return stated.filter(any -> !constraint.holds(stated)).map(any -> "their " + key + " has another value");
         }
         Optional<String> announced = value;

@@ -17,6 +17,7 @@ import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.trial.internal.run.OldVersions;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -44,7 +45,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
      * @param when such as {@code with --cluster}
      */
     void requireNoOptions(Topology chosen, String when) {
-        refuse(chosen.like().isPresent() ? List.of(SAVE_TOPOLOGY) : KEYS, when);
+        refuse(TopologyParts.of(chosen).like().isPresent() ? List.of(SAVE_TOPOLOGY) : KEYS, when);
     }
 
     private void refuse(List<Key> keys, String when) {
@@ -58,7 +59,9 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     /** Refuses them if the user has chosen the clients, or if the topology could not be saved. */
     public void requireUsable(Topology base) {
         if (!choice.leavesClientsOpen()) {
-            requireNoOptions(base, base.like().isPresent() ? "with --like" : "with a topology file of your own");
+            requireNoOptions(
+                    base,
+                    TopologyParts.of(base).like().isPresent() ? "with --like" : "with a topology file of your own");
         }
         requireSavable();
     }
@@ -108,7 +111,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
      * @throws JobFileException if only the agents' files allow what a job may do to this computer
      */
     public FittedCluster running(Topology topology, ParsedJobs parsed) {
-        if (topology.like().isPresent() && !settings.isOn(ALLOW_PRIVILEGED)) {
+        if (TopologyParts.of(topology).like().isPresent() && !settings.isOn(ALLOW_PRIVILEGED)) {
             for (AdaptedJob job : parsed.ofAllVersions()) {
                 List<Obstacle> asked = Privileges.askedBy(job.model());
                 if (!asked.isEmpty()) {
@@ -138,7 +141,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     }
 
     private FittedCluster fitOrComplete(Topology base, List<AdaptedJob> jobs) {
-        return choice.leavesClientsOpen() || base.like().isPresent()
+        return choice.leavesClientsOpen() || TopologyParts.of(base).like().isPresent()
                 ? fit(base, jobs)
                 : ClusterFit.complete(base, jobs);
     }

@@ -35,6 +35,7 @@ import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.internal.AllowList;
@@ -168,7 +169,9 @@ public final class TopologyChoice {
 
     /** For a dry run: what becomes of each setting of the user's agents. Empty without their files. */
     public List<String> listing() {
-        return inFile().or(() -> derived).flatMap(Topology::like).isPresent()
+        return inFile().or(() -> derived)
+                        .flatMap(each -> TopologyParts.of(each).like())
+                        .isPresent()
                 ? LikeSummary.listing(topology())
                 : List.of();
     }
@@ -208,7 +211,9 @@ public final class TopologyChoice {
 
     /** For a cluster that runs already: the agents' files are then neither summed up nor validated. */
     public void passOverAgentsFiles() {
-        inFile().or(() -> derived).flatMap(Topology::like).ifPresent(like -> told.add(like.folder()));
+        inFile().or(() -> derived)
+                .flatMap(each -> TopologyParts.of(each).like())
+                .ifPresent(like -> told.add(like.folder()));
     }
 
     /** Checks that the command line asks for no new cluster, since this option chooses a running one. */
@@ -288,7 +293,7 @@ public final class TopologyChoice {
             throw CONSUL.wrong("expected without --no-consul");
         }
         TopologyBuilder builder = inFile.toBuilder().consul(inFile.hasConsul() && !settings.isOn(NO_CONSUL));
-        if (settings.isOn(NO_CONSUL) && inFile.like().isPresent()) {
+        if (settings.isOn(NO_CONSUL) && TopologyParts.of(inFile).like().isPresent()) {
             builder.connect(false);
         }
         return usable(withOptions(layout.map(builder::layout).orElse(builder).build()));
@@ -379,7 +384,7 @@ public final class TopologyChoice {
 
     /** To name the default version would choose it, and the newer syntax of a job or of an agent's file would be refused. */
     private boolean mayName(Agent agent, Topology launched) {
-        return (agent != Agent.NOMAD && launched.like().isEmpty())
+        return (agent != Agent.NOMAD && TopologyParts.of(launched).like().isEmpty())
                 || chooses(agent)
                 || !versions(agent, launched).equals(List.of(Versions.DEFAULT.of(agent)));
     }
@@ -399,7 +404,7 @@ public final class TopologyChoice {
             if (settings.has(LIKE_VAR)
                     && file.map(ReadFile::topology)
                             .or(() -> derived)
-                            .flatMap(Topology::like)
+                            .flatMap(each -> TopologyParts.of(each).like())
                             .isEmpty()) {
                 throw LIKE_VAR.wrong("expected with --like");
             }
@@ -581,7 +586,8 @@ public final class TopologyChoice {
 
     private Topology usable(Topology topology) {
         VersionCheck.requireUsable(topology);
-        if (topology.like().isPresent() && told.add(topology.like().get().folder())) {
+        if (TopologyParts.of(topology).like().isPresent()
+                && told.add(TopologyParts.of(topology).like().get().folder())) {
             LikeSummary.brief(topology).forEach(line -> host.say("nonet: " + line));
             host.validate(topology);
         }

@@ -3,6 +3,7 @@ package io.nonet.pipeline.internal.host;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -66,7 +67,7 @@ public record Host(
 
     /** Has the agents' programs check the files of {@code --like}, once. Without their image, as in a first dry run, it says that they have not. */
     public void validate(Topology topology) {
-        if (topology.like().isEmpty()) {
+        if (TopologyParts.of(topology).like().isEmpty()) {
             return;
         }
         try {

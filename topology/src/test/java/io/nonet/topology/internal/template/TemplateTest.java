@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.MissingValue;
 import java.util.List;
@@ -151,7 +152,11 @@ class TemplateTest {
                             .collect(Collectors.joining())));
             try {
                 clusters +=
-                        Topology.builder().like("ours", files).build().like().isPresent() ? 1 : 0;
+                        TopologyParts.of(Topology.builder().like("ours", files).build())
+                                        .like()
+                                        .isPresent()
+                                ? 1
+                                : 0;
             } catch (TopologyException e) {
                 assertThat(MissingValue.isIn(e.getMessage())).as(e.getMessage()).isFalse();
             }

@@ -5,6 +5,7 @@ import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.cluster.internal.validation.AgentValidation;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.AgentChange.Difference;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot, Optiona
      */
     public Optional<String> refusal(Machine machine) {
         List<String> refusals = agents.to().agents().stream()
-                .filter(any -> agents.to().like().isPresent())
+                .filter(any -> TopologyParts.of(agents.to()).like().isPresent())
                 .flatMap(agent -> AgentValidation.refusal(machine, agent, agents).stream())
                 .toList();
         return refusals.isEmpty() ? unreadable : Optional.of(refusals.stream().collect(Collectors.joining("\n")));

@@ -7,6 +7,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.UpgradeRules;
 import io.nonet.topology.internal.AgentChange.Difference;
 import io.nonet.trial.internal.change.KeptOnDisk;
@@ -99,7 +100,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
                     .prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
             steps.run("save a snapshot", () -> Operator.on(cluster).saveSnapshot(rehearsal.backup()));
         }
-        if (rehearsal.next.topology().like().isPresent()) {
+        if (TopologyParts.of(rehearsal.next.topology()).like().isPresent()) {
             steps.take("validate the files with the next versions", () -> validate(cluster));
         }
         rehearsal.agents.aimAt(rehearsal.next);

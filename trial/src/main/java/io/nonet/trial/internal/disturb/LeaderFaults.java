@@ -50,7 +50,7 @@ final class LeaderFaults {
     }
 
     static AgentSystem system(RoundContext context, Agent agent) {
-        return agent == Agent.CONSUL ? AgentSystem.consul(context.cluster) : AgentSystem.nomad(context.cluster);
+        return AgentSystem.of(context.cluster, agent);
     }
 
     /** Call it just before the leader is hit. Returns the wait for its successor, whose election has the vendor's timers. */

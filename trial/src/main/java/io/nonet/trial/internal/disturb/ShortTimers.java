@@ -12,6 +12,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.EffectiveSettings;
@@ -123,7 +124,7 @@ public final class ShortTimers implements AutoCloseable {
         // A later block template replaces an earlier one as a whole.
         return new MachineFile(
                 SETTINGS,
-                topology.like().isPresent()
+                TopologyParts.of(topology).like().isPresent()
                         ? EffectiveSettings.fromUser(topology, client, Agent.NOMAD)
                                 .blockWith("client.template", settings)
                         : settings,
