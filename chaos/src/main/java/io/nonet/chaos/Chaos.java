@@ -84,7 +84,7 @@ public final class Chaos {
         return injectAndVerify(node, new ProcessFault(node, Service.of(agent), ProcessFault.Action.KILL));
     }
 
-    /** The same for the agent that your application calls. */
+    /** Kills the agent that your application calls, and keeps it down. */
     public Injection kill(Endpoint agent) {
         return kill(agent.node(), agent.agent());
     }

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import java.util.Optional;
 
 /**
- * Whether a fault of a process, disk or machine has ended without being healed, for example because somebody started a machine that
- * was off. Its proof is out of date then.
+ * Tells whether a fault of a process, disk or machine has ended without being healed, for example because somebody started a machine that
+ * was off. The fault is then still in the journal, but no longer in effect.
  *
  * @param lost whether the fault has ended; also false if the node could not be asked
  * @param unasked why the node could not be asked; empty if it was

@@ -249,7 +249,7 @@ public final class Injection implements AutoCloseable {
         }
     }
 
-    /** Its id in the run, such as {@code f1 kill}. */
+    /** Returns its id in the run, such as {@code f1 kill}. */
     private String label() {
         return id() + " " + fault().kind();
     }

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Faults that are proved and healed together. Each method does for all what that of {@link Injection} does for one. If it fails for one, it
- * still handles the others, and then throws. Thread-safe.
+ * Several injected faults whose effects are verified together, and which are healed together. Each method does for all what that of
+ * {@link Injection} does for one. If it fails for one, it still handles the others, and then throws. Thread-safe.
  *
  * @param each injections into one cluster
  */

@@ -3,8 +3,8 @@ package io.nonet.chaos;
 import java.util.Optional;
 
 /**
- * How a fault is injected, proved and healed on a cluster. {@link Injection} calls the methods in this order. Each injection has its own
- * object, which may remember what it measured before the fault.
+ * Injects one fault into a cluster, verifies ("proves") its effect, and heals it. {@link Injection} calls the methods in this order. Each
+ * injection has its own object, which may remember what it measured before the fault.
  *
  * <p>A check that fails, or a wait that exceeds its time limit, throws a {@link FaultException}. Exceptions of machines and links are
  * passed on.

@@ -38,8 +38,8 @@ abstract class NodeMechanism extends Mechanism {
     private static final Duration HANG_UP = Duration.ofSeconds(1);
 
     /**
-     * For faults of agents. These take effect at once, but an agent takes seconds to stop gracefully or to start, waits up to 1 s after an
-     * error before it accepts connections again, and has to catch up if it was slow for a long time.
+     * The time limit for faults of agents. These take effect at once, but an agent takes seconds to stop gracefully or to start, waits up
+     * to 1 s after an error before it accepts connections again, and has to catch up if it was slow for a long time.
      */
     private static final Duration AGENT_LIMIT = Duration.ofSeconds(20);
 

@@ -27,7 +27,7 @@ public final class SeededRandom {
         return choices.get(between(0, choices.size() - 1));
     }
 
-    /** The same elements in random order. */
+    /** Returns the same elements in random order. */
     <T> List<T> shuffled(List<T> list) {
         List<T> left = new ArrayList<>(list);
         List<T> shuffled = new ArrayList<>();

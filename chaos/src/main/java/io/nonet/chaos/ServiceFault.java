@@ -73,7 +73,7 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
         return new ServiceFault(TaskOrder.ANYONE, TaskOrder.SERVICE + service, new Effect.Drop(), false, false);
     }
 
-    /** The same fault, but health checks pass. */
+    /** Returns a copy of this fault, but health checks pass. */
     public ServiceFault sparingChecks() {
         return new ServiceFault(from, to, effect, oneWay, true);
     }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Injects, proves and heals a fault of the traffic of tasks. */
+/** Injects, verifies and heals a network fault that affects the traffic of tasks, not that of the agents. */
 class TaskMechanism extends Mechanism {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final String NO_CALL =

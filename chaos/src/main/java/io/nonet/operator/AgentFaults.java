@@ -23,7 +23,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the words {@code NODE... [SERVICE]} into faults of agents and machines. */
+/** Turns the arguments {@code NODE... [SERVICE]} of commands such as {@code nonet kill} into faults of agents and machines. */
 final class AgentFaults {
     private static final String PROCESSES = "consul, nomad, vault or dockerd";
     private static final String DISKS = "consul, nomad or allocations";

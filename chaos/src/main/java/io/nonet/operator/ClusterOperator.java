@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Leads each method of {@link Operator} to the class that does it. */
+/** Implements {@link Operator} by delegating each method to the class for that kind of operation. */
 record ClusterOperator(Session session) implements Operator {
     @Override
     public Operator reportingTo(Listener listener) {

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Waits for states of a cluster, also of one with faults. It only looks. */
+/** Waits until a cluster reaches a state, such as having a leader, even while faults are active. It changes nothing. */
 record ClusterWaits(Cluster cluster) {
     /** A silent server must not keep the others from being asked. */
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);

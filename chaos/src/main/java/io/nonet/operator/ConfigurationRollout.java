@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gives running agents a file, and finds out whose it is. */
+/** Implements {@code nonet configure}: finds out whether a configuration file is for Consul or for Nomad, and gives it to the running agents. */
 final class ConfigurationRollout {
     private static final int LARGEST = 8 << 20;
 

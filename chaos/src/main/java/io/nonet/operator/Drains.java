@@ -10,7 +10,7 @@ import io.nonet.topology.TopologyException;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Drains clients, and gives them work again. */
+/** Drains Nomad clients for the {@link Operator}, and makes them eligible again. */
 record Drains(Session session) {
     void drain(DrainSpec how, List<String> words) {
         Cluster cluster = session.cluster();

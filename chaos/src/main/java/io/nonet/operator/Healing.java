@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Heals some faults, or all that is wrong with a cluster. */
+/** Heals faults for the {@link Operator}: either the given ones, or everything that is wrong with a cluster. */
 record Healing(Session session) {
     /** Enough for a server that was away to get its vote. A cluster with an unfinished operation may never become ready. */
     private static final Duration BEFORE_FINISHING = Duration.ofSeconds(45);
@@ -88,7 +88,7 @@ record Healing(Session session) {
                 healed.stream().flatMap(one -> one.leftovers().stream()).toList());
     }
 
-    /** Those that no process works on. */
+    /** Returns the operations that no process works on. */
     List<UnfinishedOperation> abandoned() {
         return Operations.of(cluster()).unfinished().stream()
                 .filter(operation -> !operation.isRunning())

@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What concerns a cluster as a whole: its snapshots, its keys and its power. */
+/** The {@link Operator}'s procedures for a whole cluster: snapshots, the rotation of keys and certificates, and power. */
 record Maintenance(Session session) {
-    /** In which the agents can load a certificate. */
+    /** The shortest lifetime in which the agents can load a certificate. */
     private static final Duration SHORTEST_LIFETIME = Duration.ofSeconds(10);
 
     void save(Path folder) {

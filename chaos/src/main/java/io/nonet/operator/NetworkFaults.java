@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Turns the words for sides into a fault between nodes, or into faults of the calls to a service. */
+/** Builds a network fault from the two sides that the user names. It is a fault between nodes, or a fault of the calls to a service. */
 record NetworkFaults(
         Session session,
         Effect effect,

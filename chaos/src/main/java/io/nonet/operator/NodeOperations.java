@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Adds, removes, replaces and wipes nodes. An interrupt cuts no change of a machine short, and the faults follow each. */
+/**
+ * Adds, removes, replaces and wipes nodes for the {@link Operator}. An interrupt waits until the current machine is done, and active faults
+ * are adapted after each change.
+ */
 record NodeOperations(Session session) {
     NodeSpec add(String like) {
         return session.change(() -> {

@@ -121,10 +121,10 @@ public interface Operator {
     /** Seals Vault. */
     Injections seal();
 
-    /** The same as {@code network().isolate(nodes)}. */
+    /** This is short for {@code network().isolate(nodes)}. */
     Injections isolate(String nodes);
 
-    /** The same as {@code network().partition(sides)}. */
+    /** This is short for {@code network().partition(sides)}. */
     Injections partition(String... sides);
 
     /** Gives the TCP connections between two sides an effect, such as {@code new Effect.Latency(ofMillis(200), ZERO)}. */
@@ -143,13 +143,13 @@ public interface Operator {
      * the fault hits the calls to it from the other side, which may also be {@code group:JOB/GROUP}, or {@code *} for all.
      */
     interface Network {
-        /** With this effect; by default packets vanish. */
+        /** Chooses the effect. By default packets vanish. */
         Network with(Effect effect);
 
-        /** Only this traffic between nodes. By default a cut hits all, a loss UDP, and any other effect TCP. */
+        /** Limits the fault to this traffic between nodes. By default a cut hits all, a loss UDP, and any other effect TCP. */
         Network only(Scope scope);
 
-        /** Only from the first of two sides to the second. */
+        /** Limits the fault to the direction from the first of two sides to the second. */
         Network oneWay();
 
         /** The tasks on these nodes are cut off, too. */
@@ -192,7 +192,7 @@ public interface Operator {
     /** Heals these faults together, and proves that their targets work again. */
     void heal(Injections... faults);
 
-    /** The same by their ids, such as {@code f1}, also for those of other processes. An id that is not active is noted. */
+    /** Heals faults by their ids, such as {@code f1}, also those of other processes. An id that is not active is noted. */
     void healIds(String... ids);
 
     /**
@@ -215,7 +215,7 @@ public interface Operator {
      */
     void drain(String... clients);
 
-    /** The same with another deadline, or without the system jobs. */
+    /** Drains Nomad clients with another deadline, or without the system jobs. */
     void drain(DrainSpec how, String... clients);
 
     /**
@@ -228,7 +228,7 @@ public interface Operator {
      */
     Topology upgrade(Agent agent, String version, String... nodes);
 
-    /** The same for Consul, and then for Nomad. */
+    /** Upgrades Consul's agents, and then Nomad's. */
     Topology upgradeBoth(String consul, String nomad, String... nodes);
 
     /**
@@ -239,13 +239,13 @@ public interface Operator {
      */
     List<String> configure(Path file, String... nodes);
 
-    /** The same for this agent. */
+    /** Works like the overload above, but for this agent. */
     List<String> configure(Agent agent, Path file, String... nodes);
 
     /** Like {@link #configure(Path, String...)}, but restarts the agents, the leader as the last server. */
     void configureAndRestart(Path file, String... nodes);
 
-    /** The same for this agent. */
+    /** Works like the overload above, but for this agent. */
     void configureAndRestart(Agent agent, Path file, String... nodes);
 
     /** Adds a node with a role, such as {@code nomad-client}, or one like this node. Returns it once the cluster is ready with it. */
@@ -257,7 +257,7 @@ public interface Operator {
     /** Gives nodes new, empty machines at the same addresses, one by one. */
     void replaceNodes(String... nodes);
 
-    /** The same with a new address, or with their disks. */
+    /** Works like the overload above, but with a new address, or with their disks. */
     void replaceNodes(NodeChanges.Address address, NodeChanges.Data data, String... nodes);
 
     /** Reboots nodes, all at once, without the data of Consul and Nomad. Wiping all servers of a system loses all that it has stored. */
@@ -273,10 +273,10 @@ public interface Operator {
      */
     void restoreSnapshot(Path... paths);
 
-    /** The same with a choice for such jobs. */
+    /** Works like the overload above, but with a choice for such jobs. */
     void restoreSnapshot(Snapshots.ForeignJobs jobs, Path... paths);
 
-    /** The same for files, with a copy of a Nomad server's folder {@code keystore}, without which its variables are lost. */
+    /** Restores snapshot files together with a copy of a Nomad server's folder {@code keystore}, without which its variables are lost. */
     void restoreSnapshotWithKeystore(Snapshots.ForeignJobs jobs, Path keystore, Path... files);
 
     /**
@@ -289,10 +289,10 @@ public interface Operator {
     /** Gives these nodes, or else all, new certificates, one by one. It reloads Consul and restarts Nomad. */
     void rotateCertificates(String... nodes);
 
-    /** The same with a choice for Nomad. */
+    /** Works like the overload above, but with a choice for Nomad. */
     void rotateCertificates(CertificateRotation.Nomad how, String... nodes);
 
-    /** The same with certificates that last for this time, at least 10 s, and not for as long as the CA. */
+    /** Works like the overload above, but with certificates that last for this time, at least 10 s, and not for as long as the CA. */
     void rotateCertificates(Duration lifetime, CertificateRotation.Nomad how, String... nodes);
 
     /** Replaces the CA and all certificates. */
@@ -317,7 +317,7 @@ public interface Operator {
      */
     void upload(Path from, String nodes, String to);
 
-    /** The same from nodes. Those of several go into a folder for each below {@code to}. */
+    /** Copies a file or a folder from nodes, as {@code cp -r} does. Those of several go into a folder for each below {@code to}. */
     void download(String nodes, String from, Path to);
 
     /** Checks the cluster once, as {@code nonet status} does. It waits for no agent that a fault has frozen, ended or cut off. */

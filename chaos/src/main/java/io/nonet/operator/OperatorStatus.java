@@ -7,7 +7,7 @@ import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** The part of a status that is promised to users. */
+/** The view of a cluster's status that the {@link Operator} returns to users. */
 record OperatorStatus(CheckedStatus found) implements Operator.Status {
     @Override
     public boolean isReady() {

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Waits until a cluster is ready again, as far as its faults allow. */
+/** Waits until a cluster is ready again after an operation, as far as its active faults allow. */
 record Recovery(Session session) {
     /** Begins the line of its result with the prefix. */
     void awaitReady(String prefix) {

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Goes on with an operation that was interrupted. The cluster's folder keeps it as the words of a command, which the operations write. */
+/**
+ * Resumes a maintenance operation that was interrupted. Each operation saves the arguments of the command that finishes it in the cluster's
+ * folder, and this class turns them into a call again.
+ */
 final class Resumption {
     private final UnfinishedOperation operation;
     private final List<String> words = new ArrayList<>();

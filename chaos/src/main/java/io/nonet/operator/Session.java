@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * What all calls of one {@link Operator} share.
+ * The cluster, the listener and the options that all calls of one {@link Operator} share.
  *
  * @param faultTime after which a call heals its faults
  * @param waits for the proof of a fault, the end of a drain, and the cluster after a change

@@ -8,7 +8,7 @@ import java.time.Clock;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** Lends the parsers of {@link Main} to the record and its exports. */
+/** Gives the command-line parsers of {@link Main} to the code that records commands and exports them. */
 final class CommandParsers {
     private CommandParsers() {}
 

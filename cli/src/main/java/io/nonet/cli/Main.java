@@ -273,7 +273,7 @@ public final class Main implements Callable<Integer> {
         return configure(line);
     }
 
-    /** The same, but its help has only the commands that most people need. */
+    /** Returns a parser whose help has only the commands that most people need. */
     private CommandLine parserForNewcomers() {
         CommandLine line = parserOfAll();
         new HelpGroups()

@@ -94,7 +94,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         return of(account, workingDirectory, Map.of());
     }
 
-    /** The same with environment variables, which name the mirrors and the cache for upgrades. */
+    /** Works like the overload above, but with environment variables, which name the mirrors and the cache for upgrades. */
     static DropletProvisioner of(
             Supplier<DigitalOcean> account, Path workingDirectory, Map<String, String> environment) {
         return new DropletProvisioner(account, workingDirectory, environment, Optional.empty());
@@ -111,7 +111,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         return launching(account, workingDirectory, quote, operator, setUp, Optional.empty());
     }
 
-    /** The same for a cluster that ends when a budget is used up. */
+    /** Works like the overload above, but for a cluster that ends when a budget is used up. */
     static DropletProvisioner launching(
             DigitalOcean account,
             Path workingDirectory,
@@ -481,7 +481,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         return ownEnds().map(RunEnd::run).distinct().toList();
     }
 
-    /** Those of {@link #ownRuns} that should have ended by now, each with the reason. */
+    /** Returns those {@link #ownRuns} that should have ended by now, each with the reason. */
     public Map<RunId, String> dueRuns(Instant now) {
         Map<RunId, String> due = new LinkedHashMap<>();
         ownEnds().forEach(end -> end.due(now).ifPresent(why -> due.put(end.run(), why)));

@@ -23,7 +23,7 @@ import java.util.List;
  * they find resources by tags and names. But while it exists, the run may have resources that the API does not list yet.
  */
 record Journal(Path folder, Clock clock) {
-    /** That of a project. It is beside the folders of clusters, whose names cannot begin with a dot. */
+    /** Returns the journal of a project. It is beside the folders of clusters, whose names cannot begin with a dot. */
     static Journal of(Path workingDirectory, Clock clock) {
         return new Journal(workingDirectory.resolve(".nonet/.digitalocean"), clock);
     }

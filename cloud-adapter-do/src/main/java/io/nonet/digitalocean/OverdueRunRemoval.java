@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Does what {@link Reaper}s have missed, for example while the computer was off: has this user's and this project's runs removed that
- * are due, and starts the reapers of the others again. Connects to nothing unless a run is due. A failure is only a warning.
+ * Removes the droplets that their {@link Reaper} should have removed and did not, for example because the host was off. It handles the
+ * overdue runs of this user and this project, and restarts the reapers of the others. Connects to nothing unless a run is due. A failure is
+ * only a warning.
  *
  * @param project absolute
  * @param say gets each message

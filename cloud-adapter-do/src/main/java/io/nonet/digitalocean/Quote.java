@@ -71,7 +71,7 @@ public record Quote(LaunchPlan plan, String image, Subnet range, List<Line> line
                 .setScale(2, RoundingMode.CEILING);
     }
 
-    /** Such as {@code 9 droplets in sgp1 (6 × s-1vcpu-1gb, 3 × s-1vcpu-2gb): $0.10715 an hour}. */
+    /** Returns a text such as {@code 9 droplets in sgp1 (6 × s-1vcpu-1gb, 3 × s-1vcpu-2gb): $0.10715 an hour}. */
     @Override
     public String toString() {
         int droplets = plan.topology().nodes().size();

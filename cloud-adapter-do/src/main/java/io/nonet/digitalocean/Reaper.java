@@ -17,8 +17,8 @@ import java.util.Collections;
 import java.util.Optional;
 
 /**
- * Removes one run when it is {@linkplain RunEnd#due due}, and then ends. It runs in a {@linkplain ReaperProcess process of its own},
- * which outlives the one that launched the run.
+ * Deletes the droplets of one launch (a run) when they are {@linkplain RunEnd#due due}, so that they stop costing money, and then ends. It
+ * runs in a {@linkplain ReaperProcess process of its own}, which outlives the one that launched the run.
  *
  * <p>It looks at the wall clock each second, so it catches up after the computer has slept. It also ends if the droplets were removed
  * from elsewhere.

@@ -44,7 +44,7 @@ record Reapers(Map<String, String> environment, Clock clock, BiConsumer<ReaperFo
                 .toList();
     }
 
-    /** That of this process's token. */
+    /** Returns the fingerprint of this process's token. */
     String fingerprint() {
         return ApiAccess.from(environment).fingerprint();
     }

@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * When a run must end: at its expiry, with its owner, or at its budget, whichever comes first.
+ * Says when the droplets of one launch (a run) must be deleted: at their expiry, when the owning process ends, or when the budget is spent,
+ * whichever comes first.
  *
  * @param project the folder that contains {@code .nonet/}; absolute
  * @param owner empty if the run outlives the process that launched it

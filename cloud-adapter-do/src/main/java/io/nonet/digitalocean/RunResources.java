@@ -139,7 +139,7 @@ public record RunResources(
         return droplets.stream().map(Droplet::priceHourly).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** Such as {@code droplets consul-0 (17), consul-1 (18), VPC nonet-run-…; $0.01786 an hour}. */
+    /** Returns a text such as {@code droplets consul-0 (17), consul-1 (18), VPC nonet-run-…; $0.01786 an hour}. */
     @Override
     public String toString() {
         List<String> parts = new ArrayList<>();

@@ -7,7 +7,7 @@ package io.nonet.client;
  * @param secretId for {@code withToken} of a client
  */
 public record AclToken(String accessorId, String secretId) {
-    /** Without the secret. */
+    /** Leaves out the secret. */
     @Override
     public String toString() {
         return "AclToken[accessorId=" + accessorId + "]";

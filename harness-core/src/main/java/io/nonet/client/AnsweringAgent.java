@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The agent that answers a client's calls, for the errors about missing fields.
+ * Names the agent that answers a client's calls, and raises the error if a response lacks required fields.
  *
  * @param name such as {@code Nomad 1.6.3}; asked for each error, since an agent may be upgraded
  * @param listener learns of each such error before it is thrown

@@ -268,7 +268,7 @@ public final class ApiRequest {
         return new ApiCallName(method, base, request.url().encodedPath() + (query == null ? "" : "?" + query));
     }
 
-    /** Also closes the idle connections to this agent: they are probably broken, too. */
+    /** Makes the exception for a failed call, and closes the idle connections to this agent: they are probably broken, too. */
     private ApiUnreachableException unreachable(Request request, IOException failure) {
         http.connectionPool().evictAll();
         IOException cause =

@@ -88,7 +88,7 @@ public final class HttpApi {
     }
 
     /**
-     * The same API with another timeout per call, from connecting to the last byte of the answer.
+     * Returns a copy of this API with another timeout per call, from connecting to the last byte of the answer.
      *
      * @throws IllegalArgumentException when it is shorter than a millisecond
      */
@@ -99,12 +99,12 @@ public final class HttpApi {
         return new HttpApi(bases, http, timeout, readFlag, query, respondent, headers);
     }
 
-    /** The same API with a query flag on all GET calls, such as {@code stale}; null for none. */
+    /** Returns a copy of this API with a query flag on all GET calls, such as {@code stale}; null for none. */
     public HttpApi withReadFlag(@Nullable String flag) {
         return new HttpApi(bases, http, callTimeout, flag, query, respondent, headers);
     }
 
-    /** The same API with a query parameter on all calls; replaces an earlier one of the same name. */
+    /** Returns a copy of this API with a query parameter on all calls; replaces an earlier one of the same name. */
     public HttpApi withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);
         more.put(name, value);
@@ -112,7 +112,7 @@ public final class HttpApi {
     }
 
     /**
-     * The same API with a header on all calls; replaces an earlier one of the same name. No message contains its value.
+     * Returns a copy of this API with a header on all calls; replaces an earlier one of the same name. No message contains its value.
      *
      * @param value empty to send no such header
      * @throws IllegalArgumentException if the value is not one line of ASCII
@@ -133,7 +133,7 @@ public final class HttpApi {
     }
 
     /**
-     * The same API with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
+     * Returns a copy of this API with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
      *
      * @param agent returns the agent's current name and version for the message, such as {@code Nomad 1.6.3}
      * @param listener gets each such exception before it is thrown

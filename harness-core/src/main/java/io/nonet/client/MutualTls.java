@@ -124,7 +124,7 @@ public final class MutualTls {
                 .build();
     }
 
-    /** For a client of your own, with sockets or engines. Like the two managers, it follows {@link #renew}. */
+    /** Returns a context for a client of your own, with sockets or engines. Like the two managers, it follows {@link #renew}. */
     public SSLContext sslContext() {
         return context(credentials);
     }

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What differs between Consul and Nomad in a running cluster: API calls, tokens, readiness and the reset. {@link AgentSystem} has the rest. */
+/**
+ * The operations on a running cluster that differ between Consul and Nomad: API calls, tokens, readiness checks and the reset between
+ * tests. {@link AgentSystem} has the rest.
+ */
 interface AgentControl {
     static AgentControl of(Cluster cluster, Agent agent) {
         return switch (agent) {

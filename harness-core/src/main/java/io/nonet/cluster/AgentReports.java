@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Asks a cluster's agents for their settings, and keeps each one's last answer for the time when it gives none. Thread-safe.
+ * Asks a cluster's agents for their settings, and caches each response for the times when an agent is down. Thread-safe.
  *
  * <p>While a fault is active, an agent that has answered before is not asked again: without a leader, Consul's answer can take seconds,
  * which would be part of what the caller measures.
@@ -68,7 +68,7 @@ final class AgentReports {
                 .withReadFlag("stale");
     }
 
-    /** For an agent whose settings may have changed. */
+    /** Forgets the cached report of an agent whose settings may have changed. */
     void forget(NodeSpec node, Agent agent) {
         answers.keySet()
                 .removeIf(asked -> asked.agent() == agent && asked.node().equals(node));

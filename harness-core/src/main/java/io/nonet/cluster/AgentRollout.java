@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Gives the agents of a running cluster the files of a rehearsal. It is for Nonet's own use, and may change in any release.
+ * Writes new configuration files to the agents of a running cluster for {@code nonet rehearse}, which tries out a change of the agents. It
+ * is for Nonet's own use, and may change in any release.
  *
  * <p>From {@link #begin} on, the cluster's clients send the operator's tokens if there are ACLs before or after the change, and {@link Readiness} asks only for
  * what any working cluster has.

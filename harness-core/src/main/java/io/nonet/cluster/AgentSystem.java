@@ -97,7 +97,7 @@ public class AgentSystem {
         return new AgentSystem(cluster, agent, isOutOfReach);
     }
 
-    /** Those of these nodes that are not {@linkplain #skipping skipped} for a caller. */
+    /** Returns the nodes that are not {@linkplain #skipping skipped} for a caller. */
     List<NodeSpec> inReachOf(String caller, List<NodeSpec> nodes) {
         return nodes.stream().filter(node -> !isOutOfReach.test(caller, node)).toList();
     }
@@ -225,7 +225,7 @@ public class AgentSystem {
                 .isPresent();
     }
 
-    /** Those of these nodes that run the agent, in the order of a rolling restart: the followers, the leader, and then the others. */
+    /** Returns the nodes that run the agent, in the order of a rolling restart: the followers, the leader, and then the others. */
     public List<NodeSpec> inRollingOrder(List<NodeSpec> nodes) {
         Optional<NodeSpec> leader = selfDeclaredLeader();
         return agents().stream()
@@ -247,7 +247,7 @@ public class AgentSystem {
         restartAnyway(node);
     }
 
-    /** For an agent that its servers no longer know, which it would notice only late. */
+    /** Restarts an agent that its servers no longer know, which it would notice only late. That counts as a repair. */
     void restartAsRepair(NodeSpec node) {
         Repair.perform(
                 cluster.timeline(),
@@ -260,7 +260,7 @@ public class AgentSystem {
         return Operations.of(cluster).faultAgainstRestart(node, agent).isEmpty() && answers(node);
     }
 
-    /** For a step that must be taken whatever it costs, such as one that undoes another. */
+    /** Restarts an agent without the usual checks, for a step that must be taken whatever it costs, such as one that undoes another. */
     void restartAnyway(NodeSpec node) {
         AgentRestart restart = new AgentRestart(cluster, node, agent, AgentRestart.START_LIMIT);
         cluster.shell(node).asCommand("sv restart /etc/service/" + agent.label(), restart::run);
@@ -411,7 +411,7 @@ public class AgentSystem {
                 .stretch(SHORT_LIMIT);
     }
 
-    /** The same for any server: the machines of a cluster are of one kind. */
+    /** Returns that time limit for any server, since the machines of a cluster are of one kind. */
     private Duration shortLimit() {
         return servers().stream()
                 .map(this::shortLimit)
@@ -442,7 +442,7 @@ public class AgentSystem {
         return timers(servers());
     }
 
-    /** The same for the agents on these nodes. */
+    /** Returns the timers that the agents on these nodes run with. */
     public AgentTimers timers(List<NodeSpec> nodes) {
         return ClusterParts.of(cluster).reports().timers(this, nodes);
     }
@@ -506,7 +506,7 @@ public class AgentSystem {
         return withoutSuffix(version(node)).equals(withoutSuffix(version));
     }
 
-    /** Such as {@code 1.6.1} for {@code 1.6.1-own}. */
+    /** Returns a version without its suffix, such as {@code 1.6.1} for {@code 1.6.1-own}. */
     static String withoutSuffix(String version) {
         return version.replaceFirst("[-+].*", "");
     }

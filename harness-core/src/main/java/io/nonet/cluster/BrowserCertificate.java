@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** The operator's certificate and key as a PKCS#12 file, which browsers can import, and the file's password. */
 public final class BrowserCertificate {
     private static final int PASSWORD_LENGTH = 16;
-    /** Without characters that look alike, such as l and 1. */
+    /** The characters of a password. Those that look alike, such as l and 1, are left out. */
     private static final String PASSWORD_LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";
 
     private final byte[] file;
@@ -45,7 +45,7 @@ public final class BrowserCertificate {
         return password;
     }
 
-    /** Without the key and the password. */
+    /** Leaves out the key and the password. */
     @Override
     public String toString() {
         return "BrowserCertificate(" + file.length + " bytes)";

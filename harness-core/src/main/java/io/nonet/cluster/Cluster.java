@@ -76,7 +76,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Its Vault server.
+     * Returns its Vault server.
      *
      * @throws EnvironmentUnusableException if it has none
      */
@@ -94,8 +94,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * The same for any Consul server. Each call goes to the first that no active fault has hit or cut off, and to the next if that one is
-     * down. For the services and checks of one agent, name its node.
+     * Returns a client for any Consul server. Each call goes to the first that no active fault has hit or cut off, and to the next if that
+     * one is down. For the services and checks of one agent, name its node.
      */
     public ConsulClient consul() {
         return parts.clients().consul(ClusterClients.ANY_SERVER);
@@ -120,7 +120,7 @@ public final class Cluster implements AutoCloseable {
         return known;
     }
 
-    /** The same for any Nomad server, which is chosen as for {@link #consul()}. */
+    /** Returns a client for any Nomad server, which is chosen as for {@link #consul()}. */
     public NomadClient nomad() {
         return parts.clients().nomad(ClusterClients.ANY_SERVER);
     }
@@ -141,7 +141,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * The same for a Nomad agent.
+     * Returns what your own client needs to call the Nomad agent on a node.
      *
      * @throws IllegalArgumentException if the node runs none
      */
@@ -197,17 +197,17 @@ public final class Cluster implements AutoCloseable {
         new ClientDrain(this, client).run();
     }
 
-    /** The same with another time limit than three minutes. Nomad's deadline stays at two. */
+    /** Drains a Nomad client with another time limit than three minutes. Nomad's deadline stays at two. */
     public void drain(NodeSpec client, Duration limit) {
         new ClientDrain(this, client).run(limit);
     }
 
-    /** The same with another deadline, or without the system jobs. It waits for a minute beyond the deadline, and for an hour without one. */
+    /** Drains a Nomad client with another deadline, or without the system jobs. It waits for a minute beyond the deadline, and for an hour without one. */
     public void drain(NodeSpec client, DrainSpec how) {
         new ClientDrain(this, client).run(how);
     }
 
-    /** The same without the wait for its end. */
+    /** Begins to drain a Nomad client, and does not wait for the end. */
     public void beginDrain(NodeSpec client, DrainSpec how) {
         new ClientDrain(this, client).begin(how);
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The API clients of a cluster: it makes them, chooses the servers that they ask, and notes the answers that lack fields. Thread-safe. */
 public final class ClusterClients {
-    /** In place of a node's name, for the clients that find a server by themselves. */
+    /** This stands in place of a node's name, for the clients that find a server by themselves. */
     static final String ANY_SERVER = "";
 
     private final Cluster cluster;

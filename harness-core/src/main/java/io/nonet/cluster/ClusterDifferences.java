@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Knows where one cluster differs from a stock install. The topology of a running cluster lacks the user's configuration files, which may
- * have secrets. So its folder has a line {@code DIFFERENCE NODE AGENT FILE} for each difference that such a file has ended.
+ * Tracks how one cluster differs from a stock install of Consul and Nomad, so that reports can list it. The topology of a running cluster
+ * lacks the user's configuration files, which may have secrets. So its folder has a line {@code DIFFERENCE NODE AGENT FILE} for each
+ * difference that such a file has ended.
  */
 record ClusterDifferences(ClusterDirectory directory) {
     /** Takes note of the files with which a cluster is launched. */

@@ -9,8 +9,8 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
- * A provider of clusters other than this computer's container engine, such as a cloud. {@link ServiceLoader} finds it, so it has a
- * public constructor without parameters.
+ * A provider of clusters other than the local Docker engine, such as a cloud. {@link ServiceLoader} finds it, so it has a public
+ * constructor without parameters.
  */
 public interface ClusterPlace {
     /**

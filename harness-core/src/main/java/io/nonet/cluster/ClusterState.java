@@ -94,7 +94,7 @@ record ClusterState(
         return checks.stream().anyMatch(check -> check.owner().contains(allocation.id()));
     }
 
-    /** Such as {@code shop.web[0] 3c158ebb on node-2}. */
+    /** Returns a text such as {@code shop.web[0] 3c158ebb on node-2}. */
     static String title(Scoped<Allocation> scoped) {
         Allocation allocation = scoped.value();
         return scoped.qualify(allocation.name()) + " " + shortId(allocation.id()) + " on " + allocation.nodeName();
@@ -105,7 +105,7 @@ record ClusterState(
     }
 
     /**
-     * For each job, a sentence for each group in its last evaluation that could not place all.
+     * Returns for each job a sentence about each group that its last evaluation could not place in full.
      *
      * @param areOver whether to return those that a later evaluation has overcome, or the others
      */

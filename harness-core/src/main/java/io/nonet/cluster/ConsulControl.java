@@ -21,7 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Consul in a running cluster. */
+/** Implements {@link AgentControl} for the Consul agents of a running cluster. */
 record ConsulControl(Cluster cluster) implements AgentControl {
     private static final String KEY = "nonet/ready";
 

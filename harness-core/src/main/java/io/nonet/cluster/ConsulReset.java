@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Removes what tests have left in Consul. */
 record ConsulReset(Cluster cluster) {
-    /** Those that depend on others come first. */
+    /** The kinds of Consul's configuration entries. Those that depend on others come first. */
     private static final List<String> ENTRY_KINDS = List.of(
             "ingress-gateway",
             "terminating-gateway",

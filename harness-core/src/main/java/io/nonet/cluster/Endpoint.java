@@ -53,7 +53,7 @@ public final class Endpoint {
         return agent;
     }
 
-    /** Such as {@code https://127.0.0.1:21040}. */
+    /** Returns the agent's address, such as {@code https://127.0.0.1:21040}. */
     public URI uri() {
         return uri;
     }

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What explains a failure, without secrets. Of the tasks: the end of their output, their events, failed placements and failing checks. Of
- * the nodes: agents' logs, what each agent sees, configuration, packet filter rules and Toxiproxy links. It needs no leader. If a node does
- * not answer, the files say so; the others are still saved.
+ * Collects the diagnostics that explain a failed test, with secrets removed. For tasks, these are the end of their output, their events,
+ * failed placements and failing checks. For nodes, they are the agents' logs and views, the configuration, the packet filter rules and
+ * Toxiproxy's state. It needs no leader. If a node does not answer, the files say so, and the other nodes are still saved.
  */
 public final class Evidence {
     private static final Duration LIMIT = Duration.ofSeconds(5);

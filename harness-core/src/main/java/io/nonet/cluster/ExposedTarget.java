@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.testcontainers.containers.ContainerState;
 
-/** What an exposed service leads to. This process connects to it as the test itself would. */
+/**
+ * The server on the test's side, a host port or a container port, that a test has exposed to the cluster as a Consul service. This process
+ * connects to it as the test itself would.
+ */
 sealed interface ExposedTarget extends Gateways.Target {
     /** A label of DNS. Consul also answers for names with an underscore. */
     Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
 
     int CONNECT_MILLIS = 5000;
 
-    /** Such as {@code port 8080 of this host}. */
+    /** Returns a text such as {@code port 8080 of this host}. */
     String words();
 
     /** Throws an {@link IllegalArgumentException} if nothing accepts connections there. */

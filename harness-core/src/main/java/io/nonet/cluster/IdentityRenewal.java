@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Gives Nomad's clients identities that a key of a restored snapshot has signed. The servers accept those of an earlier key only until they
- * restart, and a running client does not recover from that.
+ * Renews the node identities of Nomad's clients after a snapshot was restored, so that a key from that snapshot signs them. The servers
+ * accept identities from an earlier key only until they restart, and a running client does not recover from that.
  */
 final class IdentityRenewal {
     private final List<NodeSpec> clients;
@@ -25,7 +25,7 @@ final class IdentityRenewal {
         this.agents = agents;
     }
 
-    /** Only warns if it fails, since the clients work for now. */
+    /** Renews the identities, and only warns if that fails, since the clients work for now. */
     static void run(Cluster cluster) {
         List<NodeSpec> clients = withIdentities(cluster.topology()).stream()
                 .filter(AgentSystem.nomad(cluster)::answers)

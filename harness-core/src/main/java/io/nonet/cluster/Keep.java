@@ -1,6 +1,6 @@
 package io.nonet.cluster;
 
-/** What is kept at the end of a run: the cluster and the attachments. */
+/** Says when the cluster and the logs of a test run are kept after its end. */
 public enum Keep {
     /** Keep the cluster and the attachments. */
     ALWAYS,

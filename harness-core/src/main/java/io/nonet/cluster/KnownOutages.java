@@ -5,7 +5,10 @@ import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The known reasons why a service does not answer, with which {@link io.nonet.cluster.internal.TimeoutRetry} does not wait for it. */
+/**
+ * Tells whether there is a known reason why a service does not answer, such as an injected fault.
+ * {@link io.nonet.cluster.internal.TimeoutRetry} does not wait for such a service.
+ */
 final class KnownOutages {
     private KnownOutages() {}
 

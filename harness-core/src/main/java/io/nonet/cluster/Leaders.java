@@ -68,12 +68,12 @@ public final class Leaders {
         return awaitOther(AgentSystem.consul(cluster), old, procedure::usualLimit);
     }
 
-    /** The same with another time limit. */
+    /** Works like the overload above, but with another time limit. */
     public NodeSpec awaitConsulOtherThan(NodeSpec old, Duration limit) {
         return awaitOther(AgentSystem.consul(cluster), old, () -> limit);
     }
 
-    /** The same for Nomad. */
+    /** Waits until most Nomad servers follow another leader than this one, and returns it. */
     public NodeSpec awaitNomadOtherThan(NodeSpec old) {
         return awaitOther(AgentSystem.nomad(cluster), old, procedure::usualLimit);
     }
@@ -127,7 +127,7 @@ public final class Leaders {
         }
     }
 
-    /** For a leader that the test has found with a client of its own. */
+    /** Whether a server's log shows that it has led. This is for a leader that the test has found with a client of its own. */
     private boolean hasLedByItsLog(AgentSystem system, NodeSpec node) {
         Timeline timeline = cluster.timeline();
         Instant start = timeline.instant().minusNanos(timeline.nanos());

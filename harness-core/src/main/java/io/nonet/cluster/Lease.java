@@ -26,7 +26,7 @@ public record Lease(String run, Owner owner, boolean detached, Instant expires, 
         return !expires.isAfter(now);
     }
 
-    /** The same lease with the expiry time of the current certificates. The labels keep the old time, because they cannot be changed. */
+    /** Returns a copy of this lease with the expiry time of the current certificates. The labels keep the old time, because they cannot be changed. */
     public Lease renewed() {
         if (!directory.isAbsolute()) {
             return this;

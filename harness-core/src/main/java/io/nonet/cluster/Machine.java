@@ -172,7 +172,7 @@ public interface Machine {
     void powerOff();
 
     /**
-     * The same without a last word to anybody: its open connections go silent, and do not end.
+     * Switches the machine off as a power cut does: its open connections go silent, and do not end.
      *
      * @param lastLook a command that runs at the last moment
      * @return what that has printed; empty if it has failed

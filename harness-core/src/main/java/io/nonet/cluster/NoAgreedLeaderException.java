@@ -19,7 +19,7 @@ public final class NoAgreedLeaderException extends RuntimeException {
         super(cause.getMessage() + "\n  What to do: " + remedy, cause);
     }
 
-    /** Such as {@code from consul-0: none; from 8 agents: consul-2}. */
+    /** Returns a text such as {@code from consul-0: none; from 8 agents: consul-2}. */
     private static String byAnswer(Map<NodeSpec, String> answers) {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         answers.forEach((node, answer) ->

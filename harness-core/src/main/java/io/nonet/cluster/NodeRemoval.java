@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Takes a node out of Consul and Nomad, as the vendors describe it. What needs a leader is left out while there is none. */
+/** Takes a node out of Consul and Nomad by HashiCorp's documented procedure. Steps that need a leader are skipped while there is none. */
 record NodeRemoval(Cluster cluster, NodeSpec node) {
     /** Nomad has no command to leave. A server does so when it is interrupted, if it has this setting. */
     private static final String LEAVING = "/etc/nomad.d/zz-leave.json";

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Resolves one list of {@linkplain Cluster#nodes words for nodes}. All its words go by the same leader. */
+/**
+ * Resolves a list of {@linkplain Cluster#nodes node selectors}, such as {@code consul-0} or {@code leader:consul}, to nodes. All selectors
+ * of one list see the same leader.
+ */
 public final class NodeResolver {
     private static final String DATACENTER = "datacenter:";
 

@@ -30,7 +30,7 @@ public final class NodeShell {
         return new Procedure(cluster).step(described(command), () -> unrecorded(command));
     }
 
-    /** The same for a command that may fail. */
+    /** Runs a command that may fail, and returns its result. */
     public ExecResult attempt(String command) {
         return new Procedure(cluster).step(described(command), () -> exec(command));
     }

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Nomad in a running cluster. */
+/** Implements {@link AgentControl} for the Nomad agents of a running cluster. */
 record NomadControl(Cluster cluster) implements AgentControl {
     private static final String CATALOG = "Consul's catalog, service ";
 
@@ -40,7 +40,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
         return machine.nomad().orElseThrow();
     }
 
-    /** Without a token, which a client would ask a server about. A refusal is an answer, too. */
+    /** Calls the agent without a token, since a client would ask a server about one. A refusal is an answer, too. */
     @Override
     public void ping(NodeSpec node, Duration limit) {
         cluster.nomad(node).withCallTimeout(limit).withToken("").agent().self();

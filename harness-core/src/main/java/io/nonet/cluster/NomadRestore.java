@@ -32,7 +32,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What Nomad needs around the restore of a snapshot: its keys, its token, its clients, and that no job of another cluster starts. */
+/**
+ * The steps before and after the restore of a Nomad snapshot. They take care of its keys, its ACL token and its clients, and keep the jobs
+ * of a foreign cluster from starting.
+ */
 final class NomadRestore {
     static final String KEYSTORE = "/var/lib/nomad/server/" + Snapshots.KEYSTORE;
 
@@ -47,7 +50,7 @@ final class NomadRestore {
     private final AgentSystem nomad;
     /** The content of the user's keys, by their files' names. */
     private final Map<String, String> keys = new HashMap<>();
-    /** Of the cluster's clients and servers, and of their Consul agents, as far as these are up. */
+    /** The IDs of the cluster's clients and servers, and of their Consul agents, as far as these are up. */
     private final Set<String> nodeIds = new HashSet<>();
 
     private final Set<String> keyIds = new HashSet<>();
@@ -232,7 +235,7 @@ final class NomadRestore {
         }
     }
 
-    /** Also after an earlier restore that was interrupted. */
+    /** Starts the schedulers again, also after an earlier restore that was interrupted. */
     private void startSchedulers() {
         for (NodeSpec server : nomad.servers()) {
             if (cluster.shell(server).exec("test -e " + NO_SCHEDULERS).succeeded()) {

@@ -140,8 +140,8 @@ public final class Operations {
     }
 
     /**
-     * The same for several nodes at the same time. It is refused only if it would be for one of them alone: whoever restarts most servers
-     * at once asks for an election.
+     * Works like the overload above, but for several nodes at the same time. It is refused only if it would be for one of them alone:
+     * whoever restarts most servers at once asks for an election.
      */
     public void restarting(Map<NodeSpec, List<Service>> services, Runnable restart) {
         List<AgentSystem> led = new ArrayList<>();

@@ -72,7 +72,7 @@ public record Owner(String host, long process, long startedMillis) {
     private static final class ThisProcess {
         static final Owner OWNER = current();
 
-        /** The same for all processes that can see each other. A container or a WSL distribution may have its host's name. */
+        /** This text is equal for all processes that can see each other. A container or a WSL distribution may have its host's name. */
         static final String SCOPE = scope();
 
         private static String scope() {

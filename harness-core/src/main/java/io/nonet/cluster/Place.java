@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The provider of clusters, and the features that it supports.
+ * Where a cluster runs, such as Docker or DigitalOcean, and the features that this provider supports.
  *
  * @param name as in {@code nonet up --on}, such as {@code docker}
  */

@@ -18,9 +18,12 @@ import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
-/** The steps and waits of what an operator does to a running cluster. Each is recorded, so that the run shows the procedure. */
+/**
+ * Runs the steps and waits of a maintenance procedure on a running cluster, such as the replacement of a node. It records each on the
+ * timeline, so that the report shows the procedure.
+ */
 record Procedure(Cluster cluster) {
-    /** For what waits for no timer but those of gossip and elections. */
+    /** The time limit for steps that wait for no timer but those of gossip and elections. */
     static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** Gossip may take 90 s to forget an address. Then a server needs 10 s for its vote. */
@@ -109,7 +112,7 @@ record Procedure(Cluster cluster) {
         requireNone(what, () -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so"));
     }
 
-    /** The same for a condition that can tell what it sees instead, such as {@code 2 jobs run}. */
+    /** Waits for a condition that can tell what it sees instead, such as {@code 2 jobs run}. */
     void requireNone(String what, Supplier<Optional<String>> instead) {
         Supplier<Optional<String>> problem = () -> look(instead).map(found -> "expected that " + what + ": " + found);
         if (problem.get().isEmpty()) {

@@ -103,7 +103,7 @@ public record Project(Path folder) {
         return find(Stream.concat(exact.stream(), provisioner.list().stream()).toList(), name);
     }
 
-    /** The same among clusters that were listed before. */
+    /** Finds this project's cluster of a name among clusters that were listed before. */
     public Optional<ProvisionedCluster> find(List<ProvisionedCluster> clusters, String name) {
         return clusters.stream()
                 .filter(cluster -> cluster.name().equals(name)

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Which servers of Consul or Nomad can elect a leader together. It is measured on the links themselves, because gossip and autopilot notice
- * a fault only up to a minute later.
+ * Tells which servers of Consul or Nomad can elect a leader together. It is measured on the links themselves, because gossip and autopilot
+ * notice a fault only up to a minute later.
  *
  * @param system such as {@code Consul}
  * @param voters the names of the servers with a vote; the address of a voter that is none of them

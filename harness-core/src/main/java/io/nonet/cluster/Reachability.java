@@ -18,7 +18,7 @@ final class Reachability {
 
     private Reachability() {}
 
-    /** Those of these nodes that answer on a port, in their order; none if the first node's machine is off or gone. */
+    /** Returns the nodes that answer on a port, in their order; none if the first node's machine is off or gone. */
     static List<NodeSpec> from(Cluster cluster, NodeSpec node, List<NodeSpec> others, Port port) {
         Map<String, NodeSpec> probes = new LinkedHashMap<>();
         for (NodeSpec other : others) {

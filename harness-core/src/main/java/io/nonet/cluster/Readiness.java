@@ -120,12 +120,12 @@ public final class Readiness {
         return messages(firstFailing(stages));
     }
 
-    /** The same checks, but a client may be drained or ineligible. That is recorded as a warning. */
+    /** Returns these checks, except that a client may be drained or ineligible. That is recorded as a warning. */
     public Readiness despiteDrains() {
         return new Readiness(cluster, NomadControl::isOfDrain);
     }
 
-    /** The same checks, but what is wrong now and does not pass within 15 s may stay so. That is recorded as a warning. */
+    /** Returns these checks, except that what is wrong now and does not pass within 15 s may stay so. That is recorded as a warning. */
     Readiness despiteLastingProblems() {
         List<Condition> all = stages.stream().flatMap(List::stream).toList();
         Set<String> lasting = ConcurrentHashMap.newKeySet();
@@ -179,9 +179,9 @@ public final class Readiness {
     }
 
     /**
-     * The same, but the cluster is left to itself for half of the limit. Nonet helps sooner only where waiting is known to be of no use:
-     * gossip keeps showing a member as leaving, or {@code drain_on_shutdown} has left a client ineligible. It warns when it helps.
-     * After {@link Cluster#disableRepair} it never helps, and gives up early on what is {@link #halted} or ineligible.
+     * Waits until the cluster is ready again, but leaves it to itself for half of the limit. Nonet helps sooner only where waiting is known
+     * to be of no use: gossip keeps showing a member as leaving, or {@code drain_on_shutdown} has left a client ineligible. It warns when
+     * it helps. After {@link Cluster#disableRepair} it never helps, and gives up early on what is {@link #halted} or ineligible.
      *
      * @param limit at least two minutes, since gossip calls a lost member only every 30 s
      * @return how long the cluster took by itself; empty if it was helped

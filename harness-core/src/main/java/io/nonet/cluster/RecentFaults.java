@@ -13,11 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Tells which faults a run had when it failed. A try-with-resources heals its fault before anyone sees the exception, and an exception has
- * no time. So the faults whose healings end the run count as active, and earlier ones are told with their times.
+ * Tells which injected faults were active when a test failed. A try-with-resources block heals its fault before anyone sees the exception,
+ * and an exception has no timestamp. So faults that were healed at the very end of the run count as active, and earlier ones are listed
+ * with their times.
  */
 final class RecentFaults {
-    /** For an exception to get from the end of a healing to JUnit. */
+    /** The time that an exception may need to get from the end of a healing to JUnit. */
     private static final Duration UNWINDING = Duration.ofSeconds(1);
 
     /** A healing is recorded at its end, so the one before it in nested blocks has ended this much earlier. */

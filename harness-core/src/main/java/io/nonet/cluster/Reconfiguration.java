@@ -223,7 +223,7 @@ public final class Reconfiguration {
                         + inOneLine(words));
     }
 
-    /** Without what an agent logs at each start. */
+    /** Puts an agent's output into one line, without what it logs at each start. */
     private static String inOneLine(String words) {
         return words.lines()
                 .filter(line -> !line.matches(".*\\[(INFO|DEBUG|TRACE)].*"))

@@ -9,7 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What operations need to know of an active fault. The module {@code chaos} writes the file.
+ * An active fault as the cluster's fault journal has it, with the fields that maintenance operations need. The module {@code chaos} writes
+ * that file.
  *
  * @param node empty for a fault of the network
  * @param service as the file names it, in any case; empty unless the fault is of one service

@@ -13,7 +13,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Nonet's {@link Repair} during one wait for a ready cluster. Run it every few seconds. Not thread-safe. */
+/**
+ * Repairs a cluster that does not become ready by itself, during one wait for it: it makes lost agents rejoin, and drained clients
+ * eligible. Each intervention is recorded as a {@link Repair}. Call {@link #run} every few seconds. Not thread-safe.
+ */
 final class RecoveryRepair implements Runnable {
 
     private final Cluster cluster;

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Takes the files and links of a running cluster from one list of nodes and addresses to another. */
+/** Updates the configuration files and the Toxiproxy routes of a running cluster when nodes are added, removed or get other addresses. */
 final class Rewiring {
     private static final String PROXIES = "/etc/nonet/link/toxiproxy.json";
 

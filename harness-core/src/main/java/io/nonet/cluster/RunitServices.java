@@ -12,7 +12,7 @@ record RunitServices(Machine machine) implements ServiceControl {
     /** How long {@code sv} waits for a service to end. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
 
-    /** The same for a Nomad client that drains first: {@code DefaultTimeoutStopSec} of systemd, which the vendor's unit keeps. */
+    /** How long to wait for a Nomad client that drains before it ends. It is {@code DefaultTimeoutStopSec} of systemd, which the vendor's unit keeps. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(90);
 
     /** Prints each service that is frozen or down, then resumes and starts it. Also those that are no {@link Service}. */

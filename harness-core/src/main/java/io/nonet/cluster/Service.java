@@ -30,7 +30,7 @@ public enum Service {
         return valueOf(agent.name());
     }
 
-    /** Those of these services that a node runs; the machine does not start the others. */
+    /** Returns the services that a node runs. The machine does not start the others. */
     public static List<Service> of(Topology topology, NodeSpec node) {
         List<String> labels = Components.services(topology, node);
         return Arrays.stream(values())

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks that the agents of a cluster that is like the user's run with what Nonet has derived and honoured. */
+/**
+ * Checks that the agents of a cluster that was launched with {@code --like} really run with the settings that Nonet has copied from the
+ * user's configuration.
+ */
 final class SettingsCheck {
     private SettingsCheck() {}
 

@@ -32,7 +32,8 @@ import java.util.function.Supplier;
 
 /**
  * Reads a {@link ClusterState} once, from a cluster that may be broken. No call needs a leader, and each has a short time limit and is not
- * repeated. Whatever fails becomes a gap: it must not hide the failure that the state is to explain.
+ * repeated. A call that fails is noted as missing information and throws nothing, since that would hide the failure that the state is to
+ * explain.
  */
 final class StateReader {
     /** Each costs a call. */
@@ -131,7 +132,7 @@ final class StateReader {
         Parallel.forEach(cluster.topology().nomadClients(), client -> readNomadChecks(nomad, client, running));
     }
 
-    /** Only the client knows them, and it needs no server to tell. */
+    /** Reads the checks of Nomad's own services from a client. Only the client knows them, and it needs no server to tell. */
     private void readNomadChecks(AgentSystem nomad, NodeSpec client, List<Allocation> running) {
         String what = "Nomad's checks on " + client.name();
         List<Allocation> own = running.stream()

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is wrong in a cluster, in a few lines for the console: without secrets, and safe to print. */
+/** Summarizes what is wrong in a cluster in a few lines for the console. They have no secrets, and are safe to print. */
 final class StateSummary {
     private static final int MOST_OF_A_KIND = 4;
     private static final int LONGEST_LINE = 300;
@@ -244,7 +244,7 @@ final class StateSummary {
                 .toList();
     }
 
-    /** Such as {@code db: 1 running; shop: 2 failed, 1 running}. */
+    /** Returns a text such as {@code db: 1 running; shop: 2 failed, 1 running}. */
     private String counts() {
         Map<String, Map<String, Integer>> byJob = new TreeMap<>();
         for (Scoped<Allocation> scoped : state.allocations()) {

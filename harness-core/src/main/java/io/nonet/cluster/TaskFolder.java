@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class TaskFolder {
     static final int MOST_ALLOCATIONS = 50;
-    /** Of the files of all allocations. */
+    /** The size limit of the files of all allocations. */
     static final int MOST_BYTES = 4 << 20;
 
     private static final int MOST_CHARACTERS = 64 << 10;

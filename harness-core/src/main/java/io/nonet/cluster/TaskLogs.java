@@ -21,12 +21,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The ends of what tasks have written, without secrets. They come from the clients' disks, so no agent has to work.
+ * The last lines of the tasks' logs, without secrets. They come from the clients' disks, so no agent has to work.
  *
  * @param gaps what could not be read, and why
  */
 record TaskLogs(List<Log> all, List<String> gaps) {
-    /** Of one stream. */
+    /** The size limit of one stream. */
     static final int MOST_BYTES = 32 << 10;
 
     static final String CUT = "[… earlier output is left out]\n";
@@ -82,7 +82,7 @@ record TaskLogs(List<Log> all, List<String> gaps) {
         return read(cluster, ids, redaction);
     }
 
-    /** Those of whatever allocations the clients have, for a cluster whose servers do not list them. */
+    /** Returns the logs of whatever allocations the clients have, for a cluster whose servers do not list them. */
     static TaskLogs readAll(Cluster cluster, Redaction redaction) {
         Map<NodeSpec, List<String>> ids = new LinkedHashMap<>();
         cluster.topology().nomadClients().forEach(client -> ids.put(client, List.of()));

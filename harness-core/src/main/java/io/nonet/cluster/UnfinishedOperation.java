@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is left to do of an {@linkplain Operations operation}, and the command that does it.
+ * An interrupted or running maintenance {@linkplain Operations operation}: what is left to do, and the command that finishes it.
  *
  * @param arguments of the command {@code nonet}, without the cluster's name
  * @param subjects what it has yet to change, such as the names of nodes. One that is done is removed from the arguments, too
@@ -83,7 +83,7 @@ public record UnfinishedOperation(List<String> arguments, List<String> subjects,
         return "nonet " + this + " --name " + cluster;
     }
 
-    /** Such as {@code node replace consul-1}. */
+    /** Returns a text such as {@code node replace consul-1}. */
     @Override
     public String toString() {
         return arguments.stream().map(ShellWord::of).collect(Collectors.joining(" "));

@@ -93,7 +93,7 @@ public final class Vault {
         return state().equals(Optional.of(state));
     }
 
-    /** Its state in a word, such as {@code sealed}; or {@code no answer}. */
+    /** Returns its state in a word, such as {@code sealed}; or {@code no answer}. */
     public String status() {
         return state().map(state -> state.name().toLowerCase(Locale.ROOT)).orElse("no answer");
     }

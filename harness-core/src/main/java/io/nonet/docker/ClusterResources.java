@@ -59,12 +59,12 @@ record ClusterResources(
         return withLabel(docker, "", Labels.CLUSTER).byCluster();
     }
 
-    /** Those of these resources that belong to a cluster, ordered by its name. */
+    /** Returns the resources that belong to a cluster, ordered by its name. */
     List<ClusterResources> byCluster() {
         return values(Labels.CLUSTER).sorted().map(this::ofCluster).toList();
     }
 
-    /** Those of {@link Labels#PROCESS}. */
+    /** Returns the values of the label {@link Labels#PROCESS}. */
     List<String> marks() {
         return values(Labels.PROCESS).toList();
     }
@@ -179,7 +179,7 @@ record ClusterResources(
         return latestLabels().map(labels -> labels.get(Labels.TOPOLOGY));
     }
 
-    /** Those of the last change, or else of the launch. */
+    /** Returns the labels of the last change, or else of the launch. */
     private Optional<Map<String, String>> latestLabels() {
         return labels().filter(labels -> labels.containsKey(Labels.TOPOLOGY))
                 .max(Comparator.comparingInt(ClusterResources::change));

@@ -185,7 +185,7 @@ record DockerMachine(
         shell("mv " + arriving + "/" + version + " " + folder + " && rmdir " + arriving);
     }
 
-    /** From an image, since the cluster may be offline. Below {@code /usr}, which Nomad gives to the chroot of each task. */
+    /** Installs Java from an image, since the cluster may be offline. Below {@code /usr}, which Nomad gives to the chroot of each task. */
     @Override
     public void installJava(Consumer<String> progress) {
         synchronized (DockerMachine.class) {
@@ -245,7 +245,7 @@ record DockerMachine(
                 .isPresent();
     }
 
-    /** Also holds after {@link #cutPower}. */
+    /** Whether the container runs. That also holds after {@link #cutPower}. */
     private boolean hasRunningContainer() {
         return state().filter(state -> Boolean.TRUE.equals(state.getRunning())).isPresent();
     }

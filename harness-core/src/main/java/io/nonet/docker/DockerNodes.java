@@ -114,7 +114,7 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
                 .orElseThrow();
     }
 
-    /** Those of the launch, by which the cluster is found and removed. */
+    /** Returns the labels of the launch, by which the cluster is found and removed. */
     private static Map<String, String> commonLabels(ClusterResources resources) {
         Map<String, String> labels = new HashMap<>(resources.networks().get(0).getLabels());
         labels.remove(Labels.TOPOLOGY);

@@ -53,7 +53,7 @@ public final class EngineConnection {
     private static final List<String> TLS_FILES = List.of("ca.pem", "cert.pem", "key.pem");
     private static final String DEFAULT_STRATEGY = "org.testcontainers.dockerclient.UnixSocketClientProviderStrategy";
 
-    /** For sockets, which have no TLS. Without a context, docker-java loads all of Java's trusted certificates: a tenth of a second. */
+    /** A configuration for sockets, which have no TLS. Without a context, docker-java loads all of Java's trusted certificates: a tenth of a second. */
     private static final SSLConfig UNUSED_TLS = () -> {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[0], new TrustManager[0], null);

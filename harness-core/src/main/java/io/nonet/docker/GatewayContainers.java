@@ -191,7 +191,7 @@ record GatewayContainers(DockerClient docker, Topology topology) {
         });
     }
 
-    /** The same files, in which new rules of a node admit the cluster's gateways. Asks the engine only if there are such rules. */
+    /** Returns these files of a node, with new packet filter rules that admit the cluster's gateways. Asks the engine only if there are such rules. */
     static List<MachineFile> admitting(DockerClient docker, Supplier<String> cluster, List<MachineFile> files) {
         return files.stream()
                 .map(file -> file.path().equals(RULES) && file.content().contains(Egress.TABLE)

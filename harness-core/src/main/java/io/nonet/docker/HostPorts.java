@@ -72,7 +72,7 @@ record HostPorts(Map<String, Integer> byTarget) {
         return error.contains("address already in use") || error.contains("port is already allocated");
     }
 
-    /** Those of all clusters of the engine, whether they run or not. */
+    /** Returns the ports of all clusters of the engine, whether they run or not. */
     static Set<Integer> reserved(DockerClient docker) {
         List<String> label = List.of(Labels.PORTS);
         return Stream.concat(

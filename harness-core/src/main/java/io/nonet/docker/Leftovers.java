@@ -21,8 +21,9 @@ import java.util.Optional;
 import org.testcontainers.utility.PathUtils;
 
 /**
- * Finds what killed processes have left. All of it has the {@linkplain Owner#mark mark} of a process that has certainly ended. What is to
- * stay loses its mark, so a label or a file that is missing never leads to a removal.
+ * Finds the Docker resources and files that killed Nonet processes have left behind. Each of these has the {@linkplain Owner#mark mark} of
+ * a process that has certainly ended. Resources that are meant to stay lose their mark, so a missing label or file never leads to a
+ * removal.
  *
  * @param temporaryFiles the folder for temporary files
  */

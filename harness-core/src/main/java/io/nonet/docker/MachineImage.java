@@ -171,7 +171,7 @@ final class MachineImage {
         copyFile(docker, id(docker, versions), name(versions), path, target);
     }
 
-    /** The same from any image, by its id and its name. */
+    /** Copies a file from any image, which is given by its id and its name. */
     static void copyFile(DockerClient docker, String image, String name, String path, Path target) {
         try (TemporaryContainer container = TemporaryContainer.create(docker, image, settings -> {});
                 InputStream archive =

@@ -44,11 +44,11 @@ final class Ryuk {
     private static final String DISABLED = "TESTCONTAINERS_RYUK_DISABLED";
     private static final String SOCKET_OVERRIDE = "TESTCONTAINERS_DOCKER_SOCKET_OVERRIDE";
     private static final String USUAL_SOCKET = "/var/run/docker.sock";
-    /** As in {@code RyukContainer} of Testcontainers 2.0.5. */
+    /** The image, as in {@code RyukContainer} of Testcontainers 2.0.5. */
     private static final DockerImageName IMAGE = DockerImageName.parse("testcontainers/ryuk:0.14.0");
 
     private static final int PORT = 8080;
-    /** For pulling the image of about 10 MB, and again for Ryuk's start, which takes a second. */
+    /** The time limit for pulling the image of about 10 MB, and again for Ryuk's start, which takes a second. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** The connection to Ryuk, which begins to remove once it is closed. So it stays open until this process ends. */

@@ -126,7 +126,7 @@ public final class SideContainer implements AutoCloseable {
         return container;
     }
 
-    /** Its address on the cluster's network. */
+    /** Returns its address on the cluster's network. */
     public String networkAddress() {
         return docker.inspectContainerCmd(id).exec().getNetworkSettings().getNetworks().values().stream()
                 .flatMap(network -> Stream.ofNullable(network.getIpAddress()))

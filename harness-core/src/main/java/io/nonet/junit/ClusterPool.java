@@ -52,7 +52,7 @@ final class ClusterPool implements AutoCloseable {
     /** How long to wait for launches when the process is stopped. Surefire kills a forked process 30 s after it was told to stop. */
     private static final long LAUNCH_STOP_SECONDS = 10;
 
-    /** The same for the nodes' logs. */
+    /** How long to wait for the nodes' logs when the process is stopped. */
     private static final long LOGS_STOP_SECONDS = 10;
 
     private final Supplier<Provisioner> connect;

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets tests use a cluster one after the other. It is no lock, because a test may end on another thread than it began on. Thread-safe. */
+/**
+ * A queue in which parallel tests wait to use a cluster one after the other. It is no lock, because a test may end on another thread than
+ * it began on. Thread-safe.
+ */
 final class ClusterQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterQueue.class);
     private static final String JUNIT_WORKER = "org.junit.platform.engine.support.hierarchical.";

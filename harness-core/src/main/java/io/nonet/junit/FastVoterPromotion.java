@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Shortens the reset after a long partition. Autopilot has removed the server that was away, and gives it its vote back only after 10 s of
- * good health, at a check that it makes every 10 s. This turns the first of these off, until it is closed.
+ * Speeds up the reset of a cluster after a long partition. Autopilot has removed the server that was away, and gives it its vote back only
+ * after 10 s of good health, at a check that it makes every 10 s. This turns the first of these off, until it is closed.
  *
  * <p>Only for a cluster that is removed if its reset fails, since the setting may then stay.
  */

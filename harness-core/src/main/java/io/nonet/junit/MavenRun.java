@@ -68,7 +68,7 @@ record MavenRun(Properties properties, Map<String, String> environment) {
                 && NAMED_IT.matcher(test.getNestHost().getSimpleName()).matches();
     }
 
-    /** That of the plugin, from the fork's settings, and below the module's folder, whose own name says nothing. */
+    /** Returns the plugin's folder of reports, from the fork's settings. It is relative to the module's folder, whose own name says nothing. */
     private Optional<String> reportsFolder() {
         Matcher fork = FORK.matcher(properties.getProperty("sun.java.command", ""));
         if (!fork.find()) {
@@ -98,7 +98,7 @@ record MavenRun(Properties properties, Map<String, String> environment) {
                 .anyMatch(name -> name.startsWith(plugin)));
     }
 
-    /** Its name for {@code -pl}; empty unless a POM in a folder above it lists it. */
+    /** Returns the module's name for {@code -pl}, which is empty unless a POM in a folder above it lists it. */
     private Optional<String> module() {
         try {
             Path own = Path.of(properties.getProperty("basedir", ""));
@@ -117,7 +117,7 @@ record MavenRun(Properties properties, Map<String, String> environment) {
         return Optional.empty();
     }
 
-    /** Without comments and the parent; empty if the folder has none. */
+    /** Returns the POM in a folder without comments and the parent, or an empty text if the folder has none. */
     private static String pom(Path folder) {
         try {
             return Files.readString(folder.resolve("pom.xml"), ISO_8859_1)

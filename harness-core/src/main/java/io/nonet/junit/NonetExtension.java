@@ -100,7 +100,7 @@ public final class NonetExtension
 
     private final TestSessions sessions;
 
-    /** For {@link NonetTest}, which registers this extension. */
+    /** This constructor is for {@link NonetTest}, which registers this extension. */
     NonetExtension() {
         this(builder());
     }

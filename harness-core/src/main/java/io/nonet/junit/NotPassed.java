@@ -3,7 +3,7 @@ package io.nonet.junit;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
 
-/** The end of a run that has not passed, although no test has thrown an exception. */
+/** Marks a test run as not passed although no test has thrown an exception. */
 final class NotPassed extends RuntimeException implements Judged {
     private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The use of a pool by the extension or by a {@link NonetCluster}. Those of one running cluster have the same pool, which holds its lock.
+ * A handle on the {@link ClusterPool} that the JUnit extension or a {@link NonetCluster} uses. All users of one running cluster share a
+ * pool, which holds that cluster's lock.
  *
  * @param running the name of the running cluster; empty if the pool launches its own
  */

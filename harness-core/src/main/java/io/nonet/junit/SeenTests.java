@@ -85,7 +85,7 @@ final class SeenTests implements AutoCloseable {
         return users.isEmpty() || users.stream().anyMatch(id::startsWith);
     }
 
-    /** Those of a run that ends now; empty only if its tests were seen to pass. */
+    /** Returns the failures of a run that ends now. The list is empty only if its tests were seen to pass. */
     List<TestFailure> failures() {
         List<Optional<TestFailure>> results = ended.stream()
                 .filter(test -> isUser(test.id()))

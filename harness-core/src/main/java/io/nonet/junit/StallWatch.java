@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Decides what a stalled connection to the cluster means for a test that fails. It watches from its creation on. */
+/** Decides whether a test's failure may be due to a stalled connection to the cluster, and so proves nothing. It watches from its creation on. */
 final class StallWatch {
     private final Cluster cluster;
     private final Duration before;

@@ -30,14 +30,14 @@ record TestFailure(String test, Class<?> testClass, Throwable thrown) {
 
     private static final int MOST_LINES = 200;
 
-    /** In place of the results that Nonet has not seen. */
+    /** Returns a failure that stands in place of the results that Nonet has not seen. */
     static TestFailure unseen() {
         return withoutResult(
                 "Nonet has not seen how the tests on this cluster ended, so only your build's own report tells whether they passed."
                         + " For a verdict here, use @NonetTest, or stop a NonetCluster in @AfterAll.");
     }
 
-    /** In place of the results of tests that the end of the process has cut short. */
+    /** Returns a failure that stands in place of the results of tests that the end of the process has cut short. */
     static TestFailure interrupted() {
         return withoutResult(TestRun.INTERRUPTED);
     }
@@ -89,7 +89,7 @@ record TestFailure(String test, Class<?> testClass, Throwable thrown) {
         return new TestEnded(test, isAborted(), location(), stackTrace);
     }
 
-    /** That of a time-out is in the exception that it has suppressed. */
+    /** Returns where the test has failed. For a time-out, that is in the exception that it has suppressed. */
     private Optional<String> location() {
         Set<String> own = new HashSet<>();
         for (Class<?> type = testClass; type != null && type != Object.class; type = type.getSuperclass()) {

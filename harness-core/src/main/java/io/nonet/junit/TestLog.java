@@ -18,7 +18,7 @@ import java.util.ServiceLoader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the user of a JUnit test what it waits for, and where the page of its failure is. */
+/** Logs what a JUnit test is waiting for, and where the HTML report of its failure is. */
 final class TestLog implements ObservationListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.nonet.progress");
 

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the clusters of a test run are, according to {@code nonet.on} and {@code nonet.cluster}.
+ * Chooses where the clusters of a test run are, by the system properties {@code nonet.on} and {@code nonet.cluster}.
  *
  * @param folder the one that contains {@code .nonet/}
  */

@@ -45,7 +45,7 @@ final class TestRun implements LaunchFailure {
     /** What the cluster was doing at each failure. */
     private final Map<Throwable, String> summaries = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    /** That of the first failure. The test's clean-up may remove its jobs before the run ends. */
+    /** The evidence of the first failure. The test's clean-up may remove its jobs before the run ends. */
     private volatile @Nullable Evidence atFailure;
 
     private volatile @Nullable Cluster cluster;
@@ -83,7 +83,7 @@ final class TestRun implements LaunchFailure {
         return requireNonNull(cluster, "a test that has no cluster");
     }
 
-    /** Such as {@code ShopTest-answers}. */
+    /** Returns a text such as {@code ShopTest-answers}. */
     String name() {
         return folder().runId().replaceFirst("^[^-]*-", "");
     }
@@ -266,7 +266,7 @@ final class TestRun implements LaunchFailure {
         }
     }
 
-    /** For the last run on a cluster that has cost money, however it has ended. The logs go back to the cluster's launch. */
+    /** Saves the logs for the last run on a cluster that has cost money, however it has ended. The logs go back to the cluster's launch. */
     void saveLastEvidence() {
         if (cluster != null && !hasEvidence) {
             attachEvidence(cluster());

@@ -24,9 +24,9 @@ final class TestSession implements AutoCloseable {
 
     private final ExtensionContext context;
     private final boolean isObserved;
-    /** Of the test and its dynamic tests; empty for one of those that has passed. */
+    /** The results of the test and its dynamic tests. An entry is empty if its test has passed. */
     private final List<Optional<TestFailure>> results = new CopyOnWriteArrayList<>();
-    /** For the tests of a class, which take turns. */
+    /** The queue for the tests of a class, which take turns. */
     private final ClusterQueue turns = new ClusterQueue();
 
     private volatile boolean hasStarted;

@@ -26,7 +26,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Begins the {@link TestSession} of each test or class, and finds it again in JUnit's stores. Thread-safe. */
 final class TestSessions {
-    /** In place of a method's name. */
+    /** This stands in place of a method's name. */
     private static final String OF_THE_CLASS = "beforeAll";
 
     private static final Namespace NAMESPACE = Namespace.create(NonetExtension.class);
@@ -215,7 +215,7 @@ final class TestSessions {
                                 .toList());
     }
 
-    /** That of the test's class, or else of the nearest class around it. */
+    /** Returns the annotation of the test's class, or else of the nearest class around it. */
     private static Optional<NonetTest> annotation(ExtensionContext context) {
         return AnnotationSupport.findAnnotation(context.getTestClass(), NonetTest.class)
                 .or(() -> context.getParent().flatMap(TestSessions::annotation));

@@ -35,7 +35,7 @@ final class Base64Secrets {
     /** Sorted. */
     private final long[] pieces;
 
-    /** In bytes: that of a piece, and those of shorter secrets. */
+    /** The lengths in bytes of a piece, and of shorter secrets. */
     private final int[] lengths;
 
     /** @param endBit where its bits end in the stream */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a trial has found wrong with its jobs. All outputs print this value.
+ * The problems that a trial ({@code nonet try}, which disturbs the user's jobs) has found, worst first. All outputs print this value.
  *
  * @param problems the worst first. Jobs that have survived have none, except {@link Severity#DATA_AT_RISK}
  * @param otherChanges the advice that belongs to no problem, such as that for a job which has survived by luck
@@ -89,7 +89,7 @@ public record Diagnosis(List<Problem> problems, List<Advice> otherChanges) {
             return evidence.get(0).findings().get(0);
         }
 
-        /** Those that have shown it, the worst first. */
+        /** Returns the disturbances that have shown it, the worst first. */
         public List<String> disturbances() {
             return evidence.stream().map(Evidence::disturbance).distinct().toList();
         }

@@ -21,7 +21,7 @@ public final class FileErrors {
 
     private FileErrors() {}
 
-    /** Such as {@code no such file or folder}; for a message that names the file itself. */
+    /** Returns the reason, such as {@code no such file or folder}, for a message that names the file itself. */
     public static String reason(Exception error) {
         if (error instanceof UncheckedIOException && error.getCause() instanceof IOException cause) {
             return reason(cause);

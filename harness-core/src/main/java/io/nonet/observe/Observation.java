@@ -234,7 +234,7 @@ public sealed interface Observation {
             return started(description).failedAfter(duration, error);
         }
 
-        /** The same step with this id. */
+        /** Returns a copy of this step with this id. */
         public Step withId(String stableId) {
             return new Step(description, stage, duration, error, kind, Optional.of(stableId), limit);
         }
@@ -262,7 +262,7 @@ public sealed interface Observation {
     enum StepKind {
         /** Does something. */
         ACTION,
-        /** Only waits for something. */
+        /** The step only waits for something. */
         WAIT,
         /** Tells the reader something, and takes no time. */
         WARNING
@@ -543,12 +543,12 @@ public sealed interface Observation {
             this(name, passed, expected, actual, bound, Optional.empty(), Optional.empty());
         }
 
-        /** The same check with this id. */
+        /** Returns a copy of this check with this id. */
         public Check withId(String stableId) {
             return new Check(name, passed, expected, actual, bound, Optional.of(stableId), measurement);
         }
 
-        /** The same check as that of a measurement's bound. Its id is then such as {@code election-time-within-bound}. */
+        /** Returns a copy of this check that is about a measurement's bound. Its id is then such as {@code election-time-within-bound}. */
         public Check withMeasurement(String measured) {
             return new Check(
                     name,
@@ -727,7 +727,7 @@ public sealed interface Observation {
          */
         public record Claim(String id, String state, String evidence) {
             public static final String ANSWERS = "answers";
-            /** In place of {@link #ANSWERS}, for a job that got only TCP connections. */
+            /** This stands in place of {@link #ANSWERS}, for a job that got only TCP connections. */
             public static final String CONNECTS = "connects";
 
             public static final String KEEPS_DATA = "keeps-data";

@@ -61,12 +61,12 @@ public final class Redaction {
                 secrets.stream().filter(secret -> !secret.isBlank()).distinct().toList());
     }
 
-    /** Also removes these secrets. */
+    /** Returns a redaction that also removes these secrets. */
     public Redaction and(Collection<String> more) {
         return of(Stream.concat(secrets.stream(), more.stream()).toList());
     }
 
-    /** Also removes those of another. */
+    /** Returns a redaction that also removes the secrets of another. */
     Redaction and(Redaction other) {
         return and(other.secrets);
     }

@@ -38,7 +38,7 @@ public final class RunFolder {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** Only what Nonet writes, since a user may have other files in a folder of this name. */
+    /** Git ignores only what Nonet writes, since a user may have other files in a folder of this name. */
     private static final String IGNORED = """
             # Written by Nonet. Empty this file to commit runs.
             /.gitignore
@@ -204,7 +204,7 @@ public final class RunFolder {
         return attach(relativePath, redaction.apply(content).getBytes(UTF_8));
     }
 
-    /** The same for binary data, such as a screenshot, in which there must be no secrets. */
+    /** Attaches binary data, such as a screenshot, in which there must be no secrets. */
     public synchronized Path attach(String relativePath, byte[] content) {
         Path file = path.resolve(relativePath).normalize();
         if (!file.startsWith(path) || file.equals(path) || file.equals(runFile())) {

@@ -98,7 +98,7 @@ public final class Timeline {
         redaction = redaction.and(secrets);
     }
 
-    /** The same for the secrets of an earlier run on the same cluster, whose logs may still have them. */
+    /** Redacts the secrets of an earlier run on the same cluster, whose logs may still have them. */
     public synchronized void keepSecretsOf(Timeline earlier) {
         redaction = redaction.and(earlier.redaction());
     }

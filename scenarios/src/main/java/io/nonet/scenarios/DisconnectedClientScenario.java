@@ -71,9 +71,10 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
             "heartbeat retry 2 s + RPC hold timeout 5 s + kill_timeout 5 s + 5 s for a busy machine");
 
     /**
-     * The same for a client that is disconnected, not down. Until its next heartbeat the servers refuse its updates of allocations ({@code
-     * UpdateAlloc} in {@code nomad/node_endpoint.go}), and the scheduler waits for them. The client sends them again after {@code
-     * allocSyncRetryIntv} in {@code client/client.go}, plus a random part of it.
+     * The time from the end of the fault until the duplicate task is stopped, for a client that is disconnected and not down. Until its
+     * next heartbeat the servers refuse its updates of allocations ({@code UpdateAlloc} in {@code nomad/node_endpoint.go}), and the
+     * scheduler waits for them. The client sends them again after {@code allocSyncRetryIntv} in {@code client/client.go}, plus a random
+     * part of it.
      */
     static final Bound UNKNOWN_STOPPED = new Bound(
             2 + 2 * 5 + 5 + 5,

@@ -30,8 +30,8 @@ final class ElectionBound {
     private ElectionBound() {}
 
     /**
-     * From the leader's death to a new leader that all other servers agree on. The second for a busy machine is not part of Raft: it
-     * covers the kill itself, and late threads and slow disks on a machine that runs nine nodes on two cores.
+     * Returns the longest time from the leader's death to a new leader that all other servers agree on. The second for a busy machine is
+     * not part of Raft: it covers the kill itself, and late threads and slow disks on a machine that runs nine nodes on two cores.
      */
     public static Bound electionTime(int raftMultiplier) {
         return new Bound(
@@ -42,7 +42,7 @@ final class ElectionBound {
     }
 
     /**
-     * From the moment when the leader can only send, to a new leader that all other servers agree on.
+     * Returns the longest time from the moment when the leader can only send, to a new leader that all other servers agree on.
      *
      * <p>{@link #electionTime} starts only when the others no longer receive anything from the old leader. At first {@code
      * pipelineReplicate} goes on sending without an answer, until {@code checkLeaderLease} makes the leader step down after {@code
@@ -76,7 +76,7 @@ final class ElectionBound {
     }
 
     /**
-     * From the end of a partition to a leader that all servers agree on.
+     * Returns the longest time from the end of a partition to a leader that all servers agree on.
      *
      * <p>Consul's autopilot removes a server from Raft's peers when gossip reports it as failed. The server votes, and knows a leader, only
      * once gossip has reconnected to it. {@code hashicorp/serf} tries that every {@code ReconnectInterval}, 30 s ({@code DefaultConfig} in

@@ -45,17 +45,17 @@ import java.util.stream.Stream;
 /** Steps and checks that scenarios share about the servers of Consul or Nomad, which elect a leader by Raft. */
 public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implements ClusterStory {
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
-    /** For writes that should all succeed, even on a busy machine. */
+    /** The time allowed for writes that should all succeed, even on a busy machine. */
     static final Duration LONG_CALL_TIMEOUT = Duration.ofSeconds(10);
 
-    /** For a restarted server to read its log and to catch up with the leader. */
+    /** The time allowed for a restarted server to read its log and to catch up with the leader. */
     static final Duration RESTARTS_WITHIN = Duration.ofMinutes(1);
 
-    /** Of the measured time of an election. */
+    /** The precision of the measured time of an election. */
     static final Duration PRECISION = Duration.ofMillis(25);
 
     private static final int ENOUGH_WRITES = 20;
-    /** For each server that is cut off. An attempt ends with a refusal or a timeout. */
+    /** The number of attempts that is enough for each server that is cut off. An attempt ends with a refusal or a timeout. */
     private static final int ENOUGH_ATTEMPTS = 5;
 
     public static RaftSteps consul(Cluster cluster, Story story) {
@@ -128,12 +128,12 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
         return system.timers().raftMultiplier();
     }
 
-    /** For what needs an election or two, but no gossip. */
+    /** Returns the time limit for what needs an election or two, but no gossip. */
     Duration soon() {
         return SOON.multipliedBy(raftMultiplier());
     }
 
-    /** For a server that was away, and that autopilot may have removed, to get the leader's log. */
+    /** Returns the time limit for a server that was away, and that autopilot may have removed, to get the leader's log. */
     private Duration toCatchUp() {
         return Duration.ofSeconds((long) ElectionBound.rejoin(raftMultiplier()).limit())
                 .plus(system.timers().retryInterval());
@@ -161,7 +161,7 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
         writeDuring(servers, () -> inject(description, fault), duringFault);
     }
 
-    /** The same for a fault that is injected in another way. */
+    /** Works like the overload above, but for a fault that is injected in another way. */
     void writeDuring(
             List<NodeSpec> servers, Supplier<Injection> fault, BiConsumer<Injection, WriteTraffic> duringFault) {
         try (var traffic = writeThrough(servers, LONG_CALL_TIMEOUT)) {
@@ -183,7 +183,7 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     /**
-     * The same with another bound, or more checks.
+     * Works like the overload above, but with another bound, or more checks.
      *
      * @param election the longest time that the election may take
      * @param duringFault further checks, given the old leader, once there is a new one
@@ -357,8 +357,8 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     /**
-     * The same where the fault spares the leader's links to a bare majority. The leader steps down if one of these servers is silent
-     * for its lease, which is 500 ms times the multiplier. Such a run says nothing about the fault.
+     * Makes the check of the leader for a fault that spares the leader's links to a bare majority. The leader steps down if one of these
+     * servers is silent for its lease, which is 500 ms times the multiplier. Such a run says nothing about the fault.
      */
     void checkSameLeaderOfUncutMajority(NodeSpec leader, long term, List<NodeSpec> majority) {
         premise("the majority stayed in contact", () -> {

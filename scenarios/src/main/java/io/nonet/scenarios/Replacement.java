@@ -46,7 +46,7 @@ public final class Replacement {
         return expected(cluster, story, Duration.ZERO);
     }
 
-    /** The same for tasks that Nomad may replace only after the {@code delay} in their job's {@code reschedule} block. */
+    /** Expects the replacement of tasks that Nomad may replace only after the {@code delay} in their job's {@code reschedule} block. */
     static Replacement expected(Cluster cluster, Story story, Duration rescheduleDelay) {
         return new Replacement(cluster, story, rescheduleDelay);
     }
@@ -101,7 +101,7 @@ public final class Replacement {
     }
 
     /**
-     * From the loss of the client to its tasks running elsewhere, under one leader.
+     * Returns the longest time from the loss of the client to its tasks running elsewhere, under one leader.
      *
      * <p>{@code resetHeartbeatTimer} in {@code nomad/heartbeat.go}: with each heartbeat the leader gives a client 1 to 2 times {@code
      * min_heartbeat_ttl} until the next one (more only with many clients, see {@code max_heartbeats_per_second}). It gives the client up
@@ -118,7 +118,7 @@ public final class Replacement {
     }
 
     /**
-     * The same if another leader is elected meanwhile, at the latest just before the old one gives the client up.
+     * Returns that time if another leader is elected meanwhile, at the latest just before the old one gives the client up.
      *
      * <p>{@code initializeHeartbeatTimers} in {@code nomad/heartbeat.go}: a new leader does not know the time of a client's last heartbeat,
      * so it gives the client up {@code failover_heartbeat_ttl} after the election.

@@ -61,7 +61,7 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
     }
 
     /**
-     * The same with an address for a node that no node has now: the one after the highest, or else the lowest that is free.
+     * Returns a copy with an address for a node that no node has now: the one after the highest, or else the lowest that is free.
      *
      * @throws TopologyException if the subnet is full
      */
@@ -80,7 +80,7 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
         return new Addresses(subnet, changed);
     }
 
-    /** The same without the address of a node. */
+    /** Returns a copy without the address of a node. */
     public Addresses without(NodeSpec node) {
         Map<String, String> changed = new LinkedHashMap<>(byNode);
         changed.remove(node.name());

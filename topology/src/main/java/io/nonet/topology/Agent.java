@@ -2,7 +2,7 @@ package io.nonet.topology;
 
 import java.util.Locale;
 
-/** Consul or Nomad, as a program that nodes run. */
+/** One of the two programs that nodes run: Consul or Nomad. */
 public enum Agent {
     /** Runs on every node, unless the cluster has no Consul. */
     CONSUL,

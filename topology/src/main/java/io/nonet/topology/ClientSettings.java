@@ -15,7 +15,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * What a Nomad client offers tasks. {@link NodeGroup} builds it.
+ * The settings of a Nomad client that decide which tasks it can run, such as its datacenter, drivers and host volumes. {@link NodeGroup}
+ * builds it.
  *
  * @param datacenter of Nomad; empty for the topology's
  * @param drivers empty for the topology's

@@ -84,7 +84,7 @@ public record ConfigurationFile(Agent agent, Set<Role> roles, String name, Strin
         return ReloadedKeys.others(agent, name, text);
     }
 
-    /** Its name without the folder, in characters that are safe in any path and command. */
+    /** Returns its name without the folder, in characters that are safe in any path and command. */
     public String plainName() {
         return name.replaceFirst("(?s).*[/\\\\]", "").replaceAll("[^A-Za-z0-9._-]", "-");
     }

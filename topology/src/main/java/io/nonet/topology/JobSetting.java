@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Something in a job file that only some versions of Nomad accept. These are the rows about job files of {@link VersionFacts}.
+ * A block, attribute or value of a job file that only some versions of Nomad accept. {@link VersionFacts} has all other differences between
+ * versions.
  *
  * @param name a block or an attribute after the block that it stands in, such as {@code group.disconnect}; an option after its driver; a
  *     value in words

@@ -3,7 +3,7 @@ package io.nonet.topology;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** A usual arrangement of nodes. */
+/** A predefined arrangement of servers and clients on nodes. */
 public enum Layout {
     /** Three Consul servers, three Nomad servers and three Nomad clients, each on a machine of its own. */
     NINE,

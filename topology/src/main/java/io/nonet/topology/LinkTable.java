@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * All TCP links of a topology: between its nodes, and from the host to them. Each has the port on which Toxiproxy listens
- * for it. Immutable.
+ * All TCP routes (links) of a topology: between its nodes, and from the host to them. Each has the port on which Toxiproxy listens for it.
+ * Immutable.
  *
  * <p>Consul's RPC goes from every node to the Consul servers and its gossip between all nodes. Nomad's RPC goes from
  * its servers and clients to its servers, its gossip between its servers, and its HTTPS between its clients. The host

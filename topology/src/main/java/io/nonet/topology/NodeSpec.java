@@ -32,7 +32,7 @@ public record NodeSpec(String name, List<String> runs, ClientSettings client) {
         this(name, withConsul(List.of(requireNonNull(role, "role").label())), ClientSettings.DEFAULT);
     }
 
-    /** The same components, with a Consul agent in client mode if they have none. */
+    /** Returns the names of these components, with a Consul agent in client mode added if they have none. */
     static List<String> withConsul(List<String> runs) {
         return runs.contains(Role.CONSUL_SERVER.label())
                 ? runs
@@ -73,12 +73,12 @@ public record NodeSpec(String name, List<String> runs, ClientSettings client) {
                 || (agent == Agent.CONSUL ? runs.contains(ComponentNames.CONSUL_CLIENT) : is(Role.NOMAD_CLIENT));
     }
 
-    /** Its roles, in the order of {@link Role}; at least one. */
+    /** Returns its roles, in the order of {@link Role}; at least one. */
     public List<Role> roles() {
         return Stream.of(Role.values()).filter(this::is).toList();
     }
 
-    /** Its role; of several, the last in the order of {@link Role}. So it is {@link Role#NOMAD_CLIENT} for every node that runs tasks. */
+    /** Returns its role, or the last in the order of {@link Role} if it has several. So it is {@link Role#NOMAD_CLIENT} for every node that runs tasks. */
     public Role role() {
         return Collections.max(roles());
     }

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A release of Consul or Nomad and what is known about it. Holds the only list of tested versions; the rest is from {@link VersionFacts}.
+ * A release of Consul or Nomad, and whether Nonet has tested it, warns of it or refuses it. This class has the only list of tested
+ * versions. Known bugs come from {@link VersionFacts}.
  *
  * @param version such as {@code 1.14.3}
  * @param remark why it is refused or doubtful, as the end of a sentence that begins with its name; else empty

@@ -133,13 +133,13 @@ public final class Topology {
         return parts.clientDisks();
     }
 
-    /** The same cluster with other versions; {@link #nodeVersions()} stay as they are. */
+    /** Returns a copy of this topology with other versions; {@link #nodeVersions()} stay as they are. */
     public Topology withVersions(Versions other) {
         return with(name(), other, nodeVersions());
     }
 
     /**
-     * The same cluster with another version of an agent.
+     * Returns a copy of this topology with another version of an agent.
      *
      * @param version {@code VERSION} for all nodes, {@code ROLE=VERSION} for those of a role, or {@code NODE=VERSION}
      * @throws TopologyException if it is not a version, or no node of that name or role runs the agent
@@ -156,7 +156,7 @@ public final class Topology {
     }
 
     /**
-     * The same cluster with the agent of one node upgraded. If all nodes, or all nodes of a role, then run the same version,
+     * Returns a copy of this topology with the agent of one node upgraded. If all nodes, or all nodes of a role, then run the same version,
      * {@link #nodeVersions()} say so in one entry.
      *
      * @throws TopologyException if it is not a version
@@ -194,13 +194,13 @@ public final class Topology {
         return with(name(), versions(), shortened);
     }
 
-    /** The same cluster under another name. */
+    /** Returns a copy of this topology under another name. */
     public Topology withName(String other) {
         return with(other, versions(), nodeVersions());
     }
 
     /**
-     * The same cluster after nodes were added or removed while it ran. It may have any number of servers from 1 to 7. Its links keep their
+     * Returns a copy of this topology after nodes were added or removed while it ran. It may have any number of servers from 1 to 7. Its links keep their
      * listen ports.
      *
      * @throws TopologyException if another rule is broken

@@ -112,7 +112,7 @@ public final class TopologyBuilder {
     }
 
     /**
-     * The same with values for the templates among the files. They win over those that the files have.
+     * Works like the overload above, but with values for the templates among the files. They win over those that the files have.
      *
      * @param values each is {@code NAME=VALUE}, or {@code KIND:NAME=VALUE} for one kind of machine, such as {@code server:is_server=true}
      */

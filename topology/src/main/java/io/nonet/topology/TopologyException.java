@@ -44,12 +44,12 @@ public final class TopologyException extends RuntimeException {
         this.found = printable(found, LONGEST_FOUND);
     }
 
-    /** The same error with a message that gives the reason and the remedy, after the key. */
+    /** Returns a copy of this error with a message that gives the reason and the remedy, after the key. */
     public TopologyException saying(String reasonAndRemedy) {
         return saying(reasonAndRemedy, List.of());
     }
 
-    /** The same, with further lines, such as one for each place. */
+    /** Works like the overload above, but with further lines, such as one for each place. */
     public TopologyException saying(String reasonAndRemedy, List<String> lines) {
         return new TopologyException(
                 rule,
@@ -61,7 +61,7 @@ public final class TopologyException extends RuntimeException {
                         .collect(Collectors.joining()));
     }
 
-    /** The same error about another key. */
+    /** Returns a copy of this error about another key. */
     public TopologyException about(String key) {
         return new TopologyException(key, expected, found, sentences, details);
     }

@@ -21,7 +21,7 @@ public final class UpgradeRules {
     private static final String MAJOR_UPGRADE =
             "a new major version may need more steps; see HashiCorp's upgrade guide";
 
-    /** From the pages "Upgrading" and "Upgrading specific versions" of both agents. */
+    /** These rules are from the pages "Upgrading" and "Upgrading specific versions" of both agents. */
     private static final List<Rule> RULES = List.of(
             new Rule(
                     CONSUL,

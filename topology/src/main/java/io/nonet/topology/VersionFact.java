@@ -3,7 +3,7 @@ package io.nonet.topology;
 import java.util.List;
 
 /**
- * How some versions of Consul or Nomad behave, and the others do not. {@link VersionFacts} is their table.
+ * A behaviour or bug that only some versions of Consul or Nomad have. {@link VersionFacts} is their table.
  *
  * @param versions single versions and {@linkplain VersionRange ranges}, separated by {@code or}
  * @param behaviour the end of a sentence that begins with the name of a release

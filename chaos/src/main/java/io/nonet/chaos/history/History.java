@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The operations of all client processes on one kind of object, for a {@link io.nonet.chaos.judge.Judge}.
+ * The recorded calls of all clients on one kind of object, such as a register or a lock, as in Jepsen. A {@link io.nonet.chaos.judge.Judge}
+ * checks it for consistency.
  *
  * @param model what the operations work on
  * @param initial the initial value of all keys
@@ -51,7 +52,7 @@ public record History(
                 .toList());
     }
 
-    /** The same history with all reads treated as stale reads, which any server may have answered. */
+    /** Returns a copy of this history with all reads treated as stale reads, which any server may have answered. */
     public History relaxed() {
         return with(operations.stream().map(Operation::relaxed).toList());
     }

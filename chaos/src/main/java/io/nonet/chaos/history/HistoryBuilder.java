@@ -73,7 +73,7 @@ final class HistoryBuilder {
         return new HistoryException(file + ":" + line + ": " + problem, null);
     }
 
-    /** The same object for equal names of processes, functions, keys and agents. */
+    /** Returns one shared object for equal names of processes, functions, keys and agents. */
     Optional<String> name(String name) {
         return names.computeIfAbsent(name, Optional::of);
     }
@@ -247,7 +247,7 @@ final class HistoryBuilder {
             OptionalLong time,
             Optional<String> target,
             Optional<Freshness> freshness) {
-        /** The same event with another key and value. */
+        /** Returns a copy of this event with another key and value. */
         Event with(JsonNode otherKey, JsonNode otherValue) {
             String name = otherKey.isTextual() ? otherKey.asText() : otherKey.toString();
             return new Event(line, outcome, process, function, Optional.of(name), otherValue, time, target, freshness);

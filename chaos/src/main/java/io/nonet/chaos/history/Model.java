@@ -23,7 +23,7 @@ public enum Model {
     /** A value that is written, and watched for changes. */
     WATCH;
 
-    /** Its operations, as they are named in history files. */
+    /** Returns its operations, as they are named in history files. */
     public Set<String> functions() {
         return switch (this) {
             case REGISTER -> Set.of("read", "write", "cas");
@@ -34,7 +34,7 @@ public enum Model {
         };
     }
 
-    /** Its name in lower case. */
+    /** Returns its name in lower case. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -69,7 +69,7 @@ public record Operation(
         return completed < other.invoked;
     }
 
-    /** The same operation; a read becomes a stale read, which any server may have answered. */
+    /** Returns a copy of this operation, in which a read becomes a stale read, which any server may have answered. */
     Operation relaxed() {
         Freshness any = freshness
                 .map(seen -> new Freshness(Freshness.STALE, seen.index(), seen.lastContact(), seen.knownLeader()))

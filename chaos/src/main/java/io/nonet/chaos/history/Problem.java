@@ -3,7 +3,7 @@ package io.nonet.chaos.history;
 import static java.util.Objects.requireNonNull;
 
 /**
- * A problem in a history.
+ * A defect in a recorded history of client calls, with its line in the file.
  *
  * @param line counted from 1
  * @param words what was expected and what was found

@@ -15,7 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * The tasks that have a process on one machine at one moment, whatever Nomad knows of them.
+ * The tasks that have a running process on one machine at one moment. It is read from the machine, so it may differ from what Nomad
+ * believes.
  *
  * @param lines of {@code live-tasks.pl}
  */

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The time and memory that a judge may use. The time starts when the budget is created.
+ * The time and memory that a consistency check ({@link Judge}) may use. The time starts when the budget is created.
  *
  * <p>For use by one thread.
  */

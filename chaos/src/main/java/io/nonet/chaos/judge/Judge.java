@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Checks whether a history keeps the guarantees of its model. */
+/** Checks a recorded history of client calls for a consistency guarantee, such as linearizability. */
 @FunctionalInterface
 public interface Judge {
     /**

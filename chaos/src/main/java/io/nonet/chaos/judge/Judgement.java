@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The result of judging a history.
+ * The result of checking a recorded history of client calls for consistency.
  *
  * @param reason for the ruling, in a sentence
  * @param windows the parts that show violations, the clearest first; empty if there is no violation
@@ -69,7 +69,7 @@ public record Judgement(Ruling ruling, String reason, List<Window> windows, Map<
                         .toList());
     }
 
-    /** The same judgement, with the name of a part in front of its reason and figures. */
+    /** Returns a copy of this judgement, with the name of a part in front of its reason and figures. */
     public Judgement about(String part) {
         Map<String, Long> named = new LinkedHashMap<>();
         figures.forEach((name, value) -> named.put(part + ": " + name, value));

@@ -146,7 +146,7 @@ record QueueJudge(boolean mayRepeat) implements Judge {
             return !enqueued.isEmpty() && possibleFrom().length == 0;
         }
 
-        /** For each possible enqueue the position from which on the unit may be in the queue, sorted. */
+        /** Returns for each possible enqueue the position from which on the unit may be in the queue, sorted. */
         private long[] possibleFrom() {
             return LongStream.concat(
                             LongStream.generate(() -> Long.MIN_VALUE).limit(initial),

@@ -1,6 +1,6 @@
 package io.nonet.chaos.judge;
 
-/** The verdict of a judge. */
+/** The outcome of checking a history of client calls for consistency. */
 public enum Ruling {
     /** All guarantees hold. */
     OK,

@@ -41,8 +41,8 @@ final class StaleReadJudge {
     private static final long BEGINNING = -1;
 
     /**
-     * For each value, the positions of the requests that wrote it. Each has the position by which this write, and all earlier
-     * ones of the value, had certainly taken effect if they ever did.
+     * This maps each value to the positions of the requests that wrote it. Each has the position by which this write, and all earlier ones
+     * of the value, had certainly taken effect if they ever did.
      */
     private final Map<Object, NavigableMap<Long, Long>> written = new HashMap<>();
     /**

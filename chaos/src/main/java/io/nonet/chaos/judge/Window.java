@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of a history that shows a violation by itself.
+ * A short excerpt of a history of client calls that is enough to show a consistency violation.
  *
  * @param key the key; empty if the history has only one object
  * @param reason the contradiction, in a sentence

@@ -210,7 +210,7 @@ public final class LinkControl {
                 .contains(false);
     }
 
-    /** Also true if the machine is down. Does not compare the contents of rules and delays. */
+    /** Whether a machine has this state. It is also true if the machine is down. Does not compare the contents of rules and delays. */
     private static boolean hasState(Machine machine, NodeState state) {
         try {
             if (!new Toxiproxy(machine).isConverged(state.proxies())) {

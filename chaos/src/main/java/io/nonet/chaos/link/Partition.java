@@ -52,7 +52,7 @@ public record Partition(String description, Set<Way> ways) {
         return new Partition(join(sides, " | "), ways.collect(Collectors.toSet()));
     }
 
-    /** The same for two sides. */
+    /** Separates two sides from each other, in both directions. */
     public static Partition split(List<NodeSpec> some, List<NodeSpec> others) {
         return split(List.of(names(some), names(others)));
     }

@@ -208,7 +208,7 @@ record Probe(Link link, Method method, int size) {
         return result.kind() == Kind.REFUSED || (link.fromHost() && result.kind() == Kind.CLOSED);
     }
 
-    /** Such as {@code consul-0>consul-1:8301/udp}. */
+    /** Returns a text such as {@code consul-0>consul-1:8301/udp}. */
     @Override
     public String toString() {
         return link.name() + (tcp() ? "/tcp" : "/udp");

@@ -44,7 +44,7 @@ public record Scope(Protocols protocols, Services services) {
         return services == Services.ALL || port.name().startsWith(services.name());
     }
 
-    /** Such as {@code tcp of consul}. */
+    /** Returns a text such as {@code tcp of consul}. */
     @Override
     public String toString() {
         String of = services == Services.ALL ? "" : " of " + services.name().toLowerCase(Locale.ROOT);

@@ -52,7 +52,7 @@ public record ServiceCatalog(Cluster cluster) {
                 .toList();
     }
 
-    /** Those of the {@link #instances} that a test has exposed. They are on no node. */
+    /** Returns those {@link #instances} that a test has exposed. They are on no node. */
     List<String> exposed(String service) {
         return namesInConsul(service)
                 .flatMap(name -> consul(client -> client.catalog().service(name)).stream())

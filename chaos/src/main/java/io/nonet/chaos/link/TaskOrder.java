@@ -18,7 +18,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What one fault does to the traffic of tasks, as orders to {@link TaskTraffic}, and the calls that show it. For this module only. */
+/**
+ * Describes what one fault does to the network traffic of tasks, as commands ("orders") for {@link TaskTraffic}, and has the probe calls
+ * that verify the effect. For this module only.
+ */
 public final class TaskOrder {
     /** Stands for all callers. */
     public static final String ANYONE = "*";

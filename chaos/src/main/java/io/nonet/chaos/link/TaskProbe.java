@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The call by which {@code call.pl} shows an effect, whatever the service speaks. Toxiproxy ends a connection only after it has passed on
- * the caller's bytes, so the time to that end shows a delay. For this module only.
+ * A test call, made by the script {@code call.pl}, that verifies a network fault's effect on a service of any protocol. Toxiproxy ends a
+ * connection only after it has passed on the caller's bytes, so the time to that end shows a delay. For this module only.
  *
  * @param toClosedPort whether a refusal is the usual answer
  */

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Gives orders to the scripts in {@code task-traffic}, which change the traffic of tasks on each client. They follow the instances by
- * themselves, since the process that injected a fault may have ended.
+ * Controls the scripts in {@code task-traffic}, which drop or delay the traffic of tasks on each Nomad client. A command to them is called
+ * an order. The scripts follow moving instances by themselves, since the process that injected a fault may have ended. For this module and
+ * for trials only.
  */
 public record TaskTraffic(Cluster cluster) {
     /** The beginning of the names of their proxies. */

@@ -97,7 +97,7 @@ public record Weights(List<Weight> all) {
         return random.oneOf(tickets);
     }
 
-    /** Such as {@code partition=5,kill=3}. */
+    /** Returns a text such as {@code partition=5,kill=3}. */
     @Override
     public String toString() {
         return all.stream()

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Records the calls of one client, which makes one call at a time.
+ * Records the calls of one workload client on the timeline, for a later consistency check. The client makes one call at a time.
  *
  * @param client the client's name, unique in the run
  * @param agent the agent that it calls

@@ -57,7 +57,7 @@ public final class RepeatedWork implements AutoCloseable {
         threads.shutdown();
     }
 
-    /** The same as {@link #close}, but it interrupts the running ones. */
+    /** Works like {@link #close}, but interrupts the running tasks. */
     public void interrupt() {
         threads.shutdownNow();
         close();

@@ -52,7 +52,7 @@ public enum Workload {
         return floor;
     }
 
-    /** Its name in lower case. */
+    /** Returns its name in lower case. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

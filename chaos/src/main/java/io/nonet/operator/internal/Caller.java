@@ -3,7 +3,7 @@ package io.nonet.operator.internal;
 import io.nonet.chaos.Injections;
 import java.util.function.Supplier;
 
-/** What a command adds to its listener of an operator, since a signal may end its process at any time. */
+/** The callbacks that a command adds to its listener of an operator, so that it can clean up if a signal ends its process. */
 public interface Caller {
     /** Runs work that the end of the process must not leave half done. */
     default <T> T indivisibly(Supplier<T> work) {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The active faults that the nodes still have, and what follows from them without asking an agent.
+ * The injected faults that are still in effect on the nodes. It tells which agents they stop or cut off, without asking any agent.
  *
  * @param warnings about the other active faults
  */
@@ -79,14 +79,14 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
         return warnings;
     }
 
-    /** The same system, which asks no agent that these faults keep from answering. */
+    /** Returns a view of the system that asks no agent which these faults keep from answering. */
     AgentSystem applyTo(AgentSystem system) {
         return system.skipping(
                 (caller, node) -> !silencing(caller, node, system.service()).isEmpty());
     }
 
     /**
-     * Those that leave a caller without an answer from a service.
+     * Returns the faults that leave a caller without an answer from a service.
      *
      * @param caller the name of a node, or of the host
      */
@@ -95,14 +95,14 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
                 .toList();
     }
 
-    /** Those that keep a service down or frozen. */
+    /** Returns the faults that keep a service down or frozen. */
     List<ActiveFault> halting(NodeSpec node, Service service) {
         return matching(fault -> breaks(fault, node, service)
                 && (fault instanceof MachineFault
                         || (fault instanceof ProcessFault process && process.action() != ProcessFault.Action.RESTART)));
     }
 
-    /** Those that block the connections of a caller to a service. A connection needs both directions. */
+    /** Returns the faults that block the connections of a caller to a service. A connection needs both directions. */
     List<ActiveFault> cutting(String caller, NodeSpec node, Service service) {
         return matching(fault -> FaultInjector.linksOf(fault)
                         .filter(links -> links.effect().cuts() && links.scope().protocols() != Scope.Protocols.UDP)
@@ -111,13 +111,13 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
                 && ways(fault).stream().anyMatch(way -> isBetween(way, caller, node.name())));
     }
 
-    /** Those of the service itself or its machine; if there are none, those of its traffic. */
+    /** Returns the faults of the service itself or its machine, or else those of its traffic. */
     List<ActiveFault> hitting(NodeSpec node, Service service) {
         List<ActiveFault> own = matching(fault -> breaks(fault, node, service));
         return own.isEmpty() ? matching(fault -> covers(fault, service) && hitsLinksOf(fault, node.name())) : own;
     }
 
-    /** Those of any service on a node. */
+    /** Returns the faults of any service on a node. */
     List<ActiveFault> on(NodeSpec node) {
         return matching(fault -> fault.onMachine().filter(node.name()::equals).isPresent());
     }

@@ -29,7 +29,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the agents of Consul or of Nomad, and tells which fault explains what. Asks no agent that a fault keeps from answering. */
+/**
+ * Checks the agents of Consul or of Nomad for a cluster's status, and tells which injected fault explains which problem. Asks no agent that
+ * a fault keeps from answering.
+ */
 public final class SystemCheck {
     /** The statuses of working agents: of a member of the gossip pool, and of a Nomad client. */
     private static final List<String> HEALTHY = List.of("alive", "ready");

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 public final class Words {
     private Words() {}
 
-    /** Such as {@code 1 machine} and {@code 9 machines}. */
+    /** Returns a text such as {@code 1 machine} and {@code 9 machines}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** Such as {@code 2 d 23 h}, {@code 5 h 12 min}, {@code 12 min} or {@code 40 s}. Ignores the sign. */
+    /** Returns a text such as {@code 2 d 23 h}, {@code 5 h 12 min}, {@code 12 min} or {@code 40 s}. Ignores the sign. */
     public static String duration(Duration duration) {
         Duration length = duration.abs();
         if (length.toDays() > 0) {
@@ -28,12 +28,12 @@ public final class Words {
         return length.toMinutes() > 0 ? length.toMinutes() + " min" : length.toSeconds() + " s";
     }
 
-    /** Such as {@code 1.42 s}. */
+    /** Returns a text such as {@code 1.42 s}. */
     public static String seconds(Duration duration) {
         return String.format(Locale.ROOT, "%.2f s", duration.toNanos() / 1e9);
     }
 
-    /** Such as {@code Consul 1.14.3 and Nomad 1.4.3, nomad-server=1.6.1}. */
+    /** Returns a text such as {@code Consul 1.14.3 and Nomad 1.4.3, nomad-server=1.6.1}. */
     public static String versions(Topology topology) {
         return topology.agents().stream()
                 .map(agent -> agent.title() + " " + topology.versionsOf(agent))

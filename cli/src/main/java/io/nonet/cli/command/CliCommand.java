@@ -55,7 +55,7 @@ public abstract class CliCommand implements Callable<Integer> {
         return line;
     }
 
-    /** For a command with so many options that its help needs {@link HelpGroups}. */
+    /** A command overrides this if it has so many options that its help needs {@link HelpGroups}. */
     protected void arrangeHelp(CommandLine line) {}
 
     /** What it reads on this computer, for the cluster's record: paths as typed, and {@code -} for standard input. */

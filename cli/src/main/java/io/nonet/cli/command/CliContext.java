@@ -75,7 +75,7 @@ public record CliContext(
         return new CliContext(terminal, clock, workingDirectory, environment, engine, droplets, listener);
     }
 
-    /** With another working directory. */
+    /** Returns a copy with another working directory. */
     public CliContext in(Path folder) {
         return folder.equals(workingDirectory)
                 ? this

@@ -51,7 +51,7 @@ public final class ExitCode {
         };
     }
 
-    /** That of the jobs of a repository, whose accepted findings do not count. */
+    /** Returns the exit code of the jobs of a repository, whose accepted findings do not count. */
     public static int of(JobResults results) {
         Verdict verdict = results.report().verdict();
         return verdict != Verdict.FAILED && results.has(TrialOutcome.End.CRASHED) ? INTERNAL : of(verdict);

@@ -16,27 +16,27 @@ import picocli.CommandLine.TypeConversionException;
 public final class HumanText {
     private HumanText() {}
 
-    /** Such as {@code 1 machine} and {@code 9 machines}. */
+    /** Returns a text such as {@code 1 machine} and {@code 9 machines}. */
     public static String count(long number, String noun) {
         return Words.count(number, noun);
     }
 
-    /** Such as {@code 2 d 23 h}, {@code 5 h 12 min}, {@code 12 min} or {@code 40 s}. Ignores the sign. */
+    /** Returns a text such as {@code 2 d 23 h}, {@code 5 h 12 min}, {@code 12 min} or {@code 40 s}. Ignores the sign. */
     public static String duration(Duration duration) {
         return Words.duration(duration);
     }
 
-    /** Such as {@code Consul 1.14.3 and Nomad 1.4.3, nomad-server=1.6.1}. */
+    /** Returns a text such as {@code Consul 1.14.3 and Nomad 1.4.3, nomad-server=1.6.1}. */
     public static String versions(Topology topology) {
         return Words.versions(topology);
     }
 
-    /** Such as {@code 1.42 s}. */
+    /** Returns a text such as {@code 1.42 s}. */
     public static String seconds(Duration duration) {
         return Words.seconds(duration);
     }
 
-    /** Such as {@code expires in 2 d 23 h} or {@code expired 4 min ago}. */
+    /** Returns a text such as {@code expires in 2 d 23 h} or {@code expired 4 min ago}. */
     public static String expiry(Instant end, Instant now) {
         String distance = duration(Duration.between(now, end));
         return end.isAfter(now) ? "expires in " + distance : "expired " + distance + " ago";

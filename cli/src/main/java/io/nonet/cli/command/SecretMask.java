@@ -124,7 +124,7 @@ public final class SecretMask {
         return words(typed, new ArrayList<>());
     }
 
-    /** The same, and also masks the values that earlier commands have stored. Adds those of this command to the list. */
+    /** Masks the words of a command, and also the values that earlier commands have stored. Adds those of this command to the list. */
     public static List<String> words(List<String> typed, List<String> stored) {
         List<Word> words = new ArrayList<>();
         int start = 0;
@@ -150,7 +150,7 @@ public final class SecretMask {
         return text(text, new ArrayList<>());
     }
 
-    /** The same with stored values, as in {@link #words(List, List)}. */
+    /** Masks the text of a file, and also stored values, as in {@link #words(List, List)}. */
     public static String text(String text, List<String> stored) {
         Word whole = new Word(0, text, false);
         SecretMask mask = new SecretMask(stored);
@@ -240,7 +240,7 @@ public final class SecretMask {
                         .anyMatch(word -> STORE_URL.matcher(word.text()).matches());
     }
 
-    /** From where a command has the {@code key=value} that it stores; 0 for other commands. */
+    /** Returns where the {@code key=value} pairs that a command stores begin, or 0 for other commands. */
     private static int startOfPairs(List<Word> words) {
         boolean configuresVault = words.stream().anyMatch(word -> word.text().matches("(sys|auth|pki)/.*"));
         return Collections.max(List.of(

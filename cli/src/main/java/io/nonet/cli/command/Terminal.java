@@ -102,7 +102,7 @@ public final class Terminal {
         return new FileOutputStream(FileDescriptor.out);
     }
 
-    /** The same for standard error. */
+    /** Returns the standard error of this process, for the bytes of another program. */
     public static OutputStream errors() {
         return new FileOutputStream(FileDescriptor.err);
     }
@@ -131,7 +131,7 @@ public final class Terminal {
         return Math.max(NARROWEST, Integer.getInteger("nonet.terminal.columns", Table.WIDTH));
     }
 
-    /** The same for its height. */
+    /** Returns the height of the window when the program started. */
     public static int rows() {
         return Integer.getInteger("nonet.terminal.rows", 24);
     }

@@ -74,7 +74,7 @@ final class DashboardActions implements AutoCloseable {
         worker.shutdownNow();
     }
 
-    /** For {@link #isIdleSince}. */
+    /** Returns a mark for {@link #isIdleSince}. */
     long mark() {
         return ended.get();
     }

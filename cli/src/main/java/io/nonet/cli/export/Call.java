@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** What the exports ask of a recorded call, and how they adapt it. Each change applies to its words and to its invocations alike. */
+/**
+ * A recorded command as a call of the library, with the queries and changes that its export as a script or a test needs. Each change
+ * applies to its words and to its invocations alike.
+ */
 record Call(CommandCalled data) {
     static final String LASTING = "lasting";
 
@@ -77,7 +80,7 @@ record Call(CommandCalled data) {
         return new Call(new CommandCalled(data.command(), options, data.operands(), data.program(), chains));
     }
 
-    /** With another path in place of one of its {@link #paths}. */
+    /** Returns a copy with another path in place of one of its {@link #paths}. */
     Call moving(Path typed, String place) {
         List<String> operands = new ArrayList<>(data.operands());
         // A node may have the name of the file, but comes before it.
@@ -105,7 +108,7 @@ record Call(CommandCalled data) {
                         argument.equals(Calls.argument(typed)) ? Calls.argument(Path.of(place)) : argument)));
     }
 
-    /** With each word and each of its {@link #texts} changed. */
+    /** Returns a copy with each word and each of its {@link #texts} changed. */
     Call withTexts(UnaryOperator<String> change) {
         return new Call(new CommandCalled(
                 data.command(),

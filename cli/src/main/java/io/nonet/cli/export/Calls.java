@@ -19,7 +19,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Turns the words of a command into data, with the command's own parser. */
+/** Parses the arguments of a recorded command with the command's own parser, and returns the library calls that it makes as data. */
 public final class Calls {
     /** The parsers of the commands. They are a service, since the package that lists the commands depends on this one. */
     public interface Parsers {

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What the record knows of the cluster at one time. */
+/** The state of a cluster at one time, as far as the record of its commands shows it. */
 final class ClusterState {
     static final String RUNNING = "running";
 

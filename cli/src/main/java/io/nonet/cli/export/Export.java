@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The record of a kept cluster as one file that replays it.
+ * The recorded commands of a cluster that {@code nonet up} left running, written as one script or JUnit test that replays them.
  *
  * @param notes how the replay differs from what happened, in sentences; the text has them as comments
  */
@@ -37,7 +37,7 @@ public record Export(String text, List<String> notes) {
         return JunitReplay.write(ReplayReader.read(KeptRun.of(runFile)), file);
     }
 
-    /** In one pass, so that a slot's name in the user's text stays text. */
+    /** Fills the slots in one pass, so that a slot's name in the user's text stays text. */
     static String fill(String template, Map<String, String> slots) {
         return SLOT.matcher(template)
                 .replaceAll(slot -> Matcher.quoteReplacement(requireNonNull(slots.get(slot.group(1)))));

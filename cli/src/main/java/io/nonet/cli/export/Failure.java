@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How a step failed, without what differs from one cluster to the next.
+ * Describes how a recorded command failed, without the details that differ from one cluster to the next. A replay expects the same failure.
  *
  * @param phrases what it printed last, or its error had, in this order
  * @param printedErrors whether it wrote anything to standard error

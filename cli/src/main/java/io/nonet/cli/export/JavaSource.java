@@ -15,7 +15,7 @@ final class JavaSource {
     /** A constant has at most 65,535 bytes, and a character up to three. */
     private static final int LONGEST_CONSTANT = 20_000;
 
-    /** Of a statement, without its indentation. */
+    /** The width of a statement, without its indentation. */
     static final int WIDTH = 110;
 
     private final Set<String> imports = new TreeSet<>();

@@ -20,7 +20,7 @@ public final class JobSteps {
     /** A job that gets healthy. */
     public static final String STAYS = "runServiceJob";
 
-    /** The same after its canaries are promoted. */
+    /** A job that gets healthy after its canaries are promoted. */
     public static final String PROMOTED = "promoteServiceJob";
 
     public static final String COMPLETES = "runBatchJob";

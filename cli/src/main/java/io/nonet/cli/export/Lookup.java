@@ -4,7 +4,10 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import java.util.List;
 
-/** How a replay finds, on its own cluster, what a name or an ID meant in the record. A step's number is that of the one after the lookup. */
+/**
+ * Says how an exported script or test finds, on its own new cluster, the node or allocation that a name or an ID meant when the commands
+ * were recorded. A step's number is that of the one after the lookup.
+ */
 sealed interface Lookup {
     /** The name as it was typed. */
     record Same(String name) implements Lookup {}

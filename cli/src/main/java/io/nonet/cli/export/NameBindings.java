@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Decides what the names of nodes and the IDs in the steps stand for on a new cluster.
+ * Decides what the node names and IDs in recorded commands refer to when the commands are replayed on a new cluster.
  *
  * <p>A name follows the role that its node had when it was first named: the leader, a follower, or the client that ran a job. Until a fault or
  * an operation has hit that node, another fault may give the name a new role.

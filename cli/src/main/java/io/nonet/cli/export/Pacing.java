@@ -161,7 +161,7 @@ final class Pacing {
         }
     }
 
-    /** For how long the cluster may react to a step; zero if it changes nothing that Nonet knows of. */
+    /** Returns for how long the cluster may react to a step; zero if it changes nothing that Nonet knows of. */
     private static Duration reaction(Step step) {
         Call call = step.call();
         if (!call.changesCluster()) {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** A part of a recorded text. */
+/** A part of a recorded command's text: literal text, a secret, or a value that the replay must look up. */
 sealed interface Piece {
     record Text(String text) implements Piece {}
 
@@ -33,7 +33,7 @@ sealed interface Piece {
         return pieces;
     }
 
-    /** With what the names and IDs of the record stand for. */
+    /** Splits a word into pieces, with what the names and IDs of the record stand for. */
     static List<Piece> of(String word, Map<String, Lookup> bindings) {
         List<Piece> pieces = new ArrayList<>();
         int done = 0;

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a script and a test do alike. Texts have a {@linkplain SecretMask#MARK mark} in place of each of the secrets.
+ * The steps that repeat the recorded commands on a new cluster. An exported shell script and an exported JUnit test are both written from
+ * it. Texts have a {@linkplain SecretMask#MARK mark} in place of each of the secrets.
  *
  * @param run the name of the recorded run
  * @param files the texts of the files that the launch and the steps read, by their paths in the replay's folder

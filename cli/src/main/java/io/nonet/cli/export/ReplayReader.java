@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Chooses the commands of a record that can be replayed, and says why it leaves the others out. */
+/** Builds a {@link Replay} from the recorded commands of a cluster. It chooses those that can be repeated, and says why it leaves the others out. */
 final class ReplayReader {
     /** The commands that let the user call the cluster directly. */
     private static final Set<String> OPENING = Set.of("env", "ui", "forward");
@@ -199,7 +199,7 @@ final class ReplayReader {
         return numbered;
     }
 
-    /** In any subnet, so that it can run beside the recorded cluster, unless addresses are needed. */
+    /** Returns the topology to launch. It has any subnet, so that it can run beside the recorded cluster, unless addresses are needed. */
     private Topology toLaunch() {
         TopologyBuilder builder = topology.toBuilder().name(Topology.nineNodes().name());
         String subnet = topology.subnet().orElseThrow().toString();

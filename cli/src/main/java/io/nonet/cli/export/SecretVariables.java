@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Gives each secret that the record lacks an environment variable. Secrets of one name share one. */
+/**
+ * Gives each secret that was masked in the recorded commands an environment variable, from which a replay reads it. Secrets of one name
+ * share one.
+ */
 final class SecretVariables {
     private static final Pattern SYSTEM = Pattern.compile("CONSUL|NOMAD|VAULT");
 

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides for which states a test waits between its steps: those that the recorded cluster had reached by then. */
+/** Decides for which cluster states an exported test waits between its steps. These are the states that the original cluster had reached by then. */
 final class StateWaits {
     /** A shorter time between two commands is no more than typing. */
     private static final Duration REAL_PAUSE = Duration.ofSeconds(5);
 
-    /** For the launcher, which comes before the clock of a command's record. */
+    /** The time allowed for the launcher, which comes before the clock of a command's record. */
     private static final Duration UNRECORDED_START = Duration.ofSeconds(1);
 
     sealed interface Wait {}
@@ -154,7 +154,7 @@ final class StateWaits {
                 .minus(UNRECORDED_START);
     }
 
-    /** In whole seconds; empty if it is no real pause. */
+    /** Returns the pause in whole seconds; empty if it is no real pause. */
     static Optional<Duration> pause(Instant from, Instant to) {
         return Optional.of(Duration.ofSeconds(Duration.between(from, to).toSeconds()))
                 .filter(time -> time.compareTo(REAL_PAUSE) >= 0);

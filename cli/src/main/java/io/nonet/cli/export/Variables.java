@@ -8,7 +8,7 @@ final class Variables {
     private final Map<Lookup, String> names = new HashMap<>();
     private final Map<String, Integer> counts = new HashMap<>();
 
-    /** From now on it is used, and so are those that it needs. */
+    /** Returns a variable's name, and marks it and those that it needs as used. */
     String name(Lookup.Variable variable) {
         if (!isUsed(variable)) {
             if (variable instanceof Lookup.Other other) {

@@ -3,7 +3,7 @@ package io.nonet.cli.fault;
 import io.nonet.cluster.Cluster;
 import picocli.CommandLine.Option;
 
-/** The option for {@link Cluster#disableRepair}; picocli mixes it into each command that may help a cluster. */
+/** The option for {@link Cluster#disableRepair}. Picocli mixes it into each command that may repair a cluster. */
 public final class NoRepair {
     public static final String OPTION = "--no-repair";
 

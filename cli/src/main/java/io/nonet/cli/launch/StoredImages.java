@@ -10,7 +10,7 @@ import io.nonet.docker.internal.ImageStore.Stored;
 import io.nonet.docker.internal.StoreVolume;
 import java.util.List;
 
-/** The image store, as {@code nonet doctor} and {@code nonet sweep} tell it. */
+/** Describes and cleans up the store of unpacked Docker images, for {@code nonet doctor} and {@code nonet sweep}. */
 final class StoredImages {
     private StoredImages() {}
 

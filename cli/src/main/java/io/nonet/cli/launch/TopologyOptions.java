@@ -13,7 +13,7 @@ public final class TopologyOptions extends KeyOptions {
         super(TopologyKeys.ALL);
     }
 
-    /** The same each time, so that the file is read once. */
+    /** Returns the same choice each time, so that the file is read once. */
     public TopologyChoice choice() {
         if (choice == null) {
             choice = new TopologyChoice(context().host(), settings());

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Leads from a kept cluster to its run, and back. A record that is missing or damaged makes no command fail. */
+/**
+ * Finds the recorded run of a cluster that {@code nonet up} left running, and the cluster of such a run. A record that is missing or
+ * damaged makes no command fail.
+ */
 public final class ClusterRuns {
     private ClusterRuns() {}
 

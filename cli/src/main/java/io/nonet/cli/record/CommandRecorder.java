@@ -97,7 +97,7 @@ public final class CommandRecorder {
         }
     }
 
-    /** The same for {@code nonet up} once it turns to its jobs. Returns the folder of the cluster's run, if it has one. */
+    /** Starts the record of {@code nonet up} once it turns to its jobs. Returns the folder of the cluster's run, if it has one. */
     public Optional<RunFolder> startsJobs(ProvisionedCluster found, Cluster cluster) {
         record(found, cluster, List.of());
         return ClusterRuns.runOf(found).map(kept -> RunFolder.of(kept.folder()));

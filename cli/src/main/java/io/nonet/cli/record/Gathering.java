@@ -30,9 +30,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Adds to a run what its cluster remembers: the agents' logs, and Nomad's allocations, deployments and clients. It needs no leader. */
+/** Copies the agents' logs and Nomad's allocations, deployments and clients from a running cluster into its recorded run. It needs no leader. */
 record Gathering(KeptRun run, Cluster cluster) {
-    /** For all nodes together. What has not arrived by then is a warning in the report. */
+    /** The time allowed for all nodes together. What has not arrived by then is a warning in the report. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private static final int MOST_CHANGES = 20_000;

@@ -51,20 +51,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How allocations, deployments and clients have changed, as far as Nomad's servers remember: each has its last events, and what was
- * not collected. Thread-safe.
+ * Reconstructs how allocations, deployments and clients have changed, from what Nomad's servers still remember: their last events, and the
+ * objects that were not garbage-collected. Thread-safe.
  */
 final class NomadPast {
     /** On a busy host the first call takes seconds. */
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
 
-    /** For a server's old events, and for the other servers once one has answered. */
+    /** The time allowed for a server's old events, and for the other servers once one has answered. */
     private static final Duration SHORT_WAIT = Duration.ofSeconds(2);
 
     /** A server sends its old events at once, but does not mark the last. */
     private static final Duration QUIET = Duration.ofMillis(300);
 
-    /** Of the allocations that are read one by one, to learn which they replace. */
+    /** The limit of the allocations that are read one by one, to learn which they replace. */
     private static final int MOST_READ = 100;
 
     private final Cluster cluster;

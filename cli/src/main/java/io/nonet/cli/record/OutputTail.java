@@ -35,12 +35,12 @@ public final class OutputTail {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
-    /** The same bytes as this standard output of the command. */
+    /** Returns a stream that passes on the command's standard output, and keeps its end. */
     public InputStream output(InputStream from) {
         return copied(from, output);
     }
 
-    /** The same bytes as this standard error of the command. */
+    /** Returns a stream that passes on the command's standard error, and keeps its end. */
     public InputStream errors(InputStream from) {
         return copied(from, errors);
     }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 record TypedIds(List<String> words, List<NodesNamed> nodes) {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
-    /** In full, as Nomad prints it, or still shorter after the words of a command that takes one. */
+    /** It matches an ID in full, as Nomad prints it, or still shorter after the words of a command that takes one. */
     private static final Pattern ID = Pattern.compile("(?<![\\w-])(?:[0-9a-f]{8}(?:(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})?"
             + "|(?<=\\bnode [^;|&]{1,60})[0-9a-f]{4,7})(?![\\w-])");
 

@@ -16,7 +16,7 @@ final class Anonymizer {
     /** A text in a configuration file. An agent may quote one that it refuses. Shorter ones are words that any message has. */
     private static final Pattern VALUE = Pattern.compile("[=:\\[,]\\s*\"([^\"\\n]{6,})\"(?!\\s*:)");
 
-    /** Of IPv4, except loopback, or of IPv6. */
+    /** It matches an address of IPv4, except loopback, or of IPv6. */
     private static final Pattern ADDRESS =
             Pattern.compile("(?<![\\w.])(?!127\\.0\\.0\\.1\\b)\\d{1,3}(\\.\\d{1,3}){3}(?!\\.?\\d)"
                     + "|(?<![\\w:])(?=\\S*::|(\\p{XDigit}+:){7})(\\p{XDigit}{0,4}:){2,7}\\p{XDigit}{1,4}(?!\\w)");

@@ -29,7 +29,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Makes each kind of call whose answer Nonet reads, on a cluster that has something to answer. The clients check the fields. */
+/**
+ * The part of {@code nonet selftest} that makes each kind of API call whose response Nonet reads, on a cluster that has data to return. The
+ * API clients check the fields.
+ */
 final class AnswerChecks {
     private static final String NAME = "selftest";
 
@@ -57,7 +60,7 @@ final class AnswerChecks {
         return answers.summary();
     }
 
-    /** The same for what Nomad says about a running job whose service has the provider {@code nomad}. */
+    /** Checks what Nomad says about a running job whose service has the provider {@code nomad}. */
     static String ofJob(RunningJob job) {
         AnswerChecks answers = new AnswerChecks(job.cluster());
         answers.running(job.nomad(), job.id());

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Checks the behaviour of Consul on which workloads and the discovery of services rest. */
+/** The part of {@code nonet selftest} that checks the behaviour of Consul on which Nonet's workloads and its service discovery rely. */
 record ConsulChecks(Checks checks, ConsulClient consul) {
     private static final String NAME = "selftest-behaviour";
     private static final Duration WAIT = Duration.ofSeconds(1);

@@ -15,7 +15,10 @@ import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.List;
 
-/** Looks how Nomad treats jobs, and compares that with the rows of {@link VersionFacts} that can be seen in seconds. */
+/**
+ * The part of {@code nonet selftest} that observes how Nomad treats jobs, and compares that with those rows of {@link VersionFacts} that
+ * can be verified in seconds.
+ */
 record FactChecks(Checks checks, Cluster cluster) {
     /** Prints the memory limit of its own control group, on cgroup v1 and v2. */
     private static final String PRINT_LIMIT = "for group in $(cut -d : -f 3 /proc/self/cgroup); do"

@@ -30,7 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Injects, proves and heals each kind of fault, and watches elections. */
+/** The part of {@code nonet selftest} that injects, verifies and heals each kind of fault, and watches elections. */
 record FaultChecks(Checks checks, Cluster cluster) {
     void faults() {
         for (Fault.Kind kind : Fault.Kind.supported()) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Checks of what depends on this computer and its engine. */
+/** The part of {@code nonet selftest} that checks what depends on the host and its Docker engine. */
 record HostChecks(Checks checks, CliContext context) {
     /** With less, the cluster has no room for ordinary jobs. Nomad assumes a total of 1000 MHz where it finds no clock rate. */
     private static final long LEAST_MEGAHERTZ = 1001;

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Checks that jobs run, and that a sound one survives what {@code nonet try} does to it. */
+/** The part of {@code nonet selftest} that checks that jobs run, and that a known-good job survives what {@code nonet try} does to it. */
 record JobChecks(Checks checks, Cluster cluster) {
     /** For each task of the driver {@code exec} Nomad copies the machine's /usr. */
     private static final Duration TO_START = Duration.ofMinutes(2);
@@ -51,7 +51,7 @@ record JobChecks(Checks checks, Cluster cluster) {
                 "answers/jobs", () -> AnswerChecks.ofJob(start(new KnownGoodJob(Driver.RAW_EXEC, false, false, true))));
     }
 
-    /** Only for a cluster that has them, since both need a download. */
+    /** Checks Vault and the mesh only if the cluster has them, since both need a download. */
     void vaultAndMesh() {
         Topology topology = cluster.topology();
         boolean usesIdentities = VaultAccess.usesIdentities(topology);

@@ -230,7 +230,7 @@ public final class ReportCommand extends CliCommand {
         }
     }
 
-    /** Only a warning: scripts that give these options to a subcommand must keep working. */
+    /** This only warns, since scripts that give these options to a subcommand must keep working. */
     private void warnOfIgnoredOptions(String subcommand) {
         warn(Stream.of("--name", "--format", "--output", "--force", "--open")
                 .filter(this::isGiven)

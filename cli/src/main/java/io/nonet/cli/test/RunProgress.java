@@ -65,7 +65,7 @@ public final class RunProgress implements ObservationListener {
         silent = true;
     }
 
-    /** For one of several runs at once. Their lines begin with a label, and none is overwritten. */
+    /** Returns a listener for one of several runs at once. Their lines begin with a label, and none is overwritten. */
     public ObservationListener labelled(String label) {
         return seen -> seen(label, seen, false);
     }

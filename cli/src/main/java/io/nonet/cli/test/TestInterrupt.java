@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public final class TestInterrupt {
     /** The time that an interrupted test has to undo its changes to an existing cluster. */
     private static final long UNDO_SECONDS = 30;
-    /** The same on a launched cluster. It is removed anyway, so the test only has to stop creating things first. */
+    /** The time that an interrupted test has to stop on a launched cluster. It is removed anyway, so the test only has to stop creating things first. */
     private static final long STOP_SECONDS = 5;
 
     private TestInterrupt() {}

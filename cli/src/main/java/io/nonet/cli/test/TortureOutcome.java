@@ -24,7 +24,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The result of one run of a schedule.
+ * The result of running one schedule of random faults with {@code nonet torture}.
  *
  * @param workload the result of the workload; empty if there is none
  * @param check the exit code of the user's check; empty if there is none, or if the cluster was not ready for it

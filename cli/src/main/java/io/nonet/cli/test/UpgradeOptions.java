@@ -92,7 +92,7 @@ final class UpgradeOptions extends CommandOptions {
             return words;
         }
 
-        /** Such as {@code Consul stays at 1.14.3, Nomad from 1.6.1 to 1.6.3}. */
+        /** Returns a text such as {@code Consul stays at 1.14.3, Nomad from 1.6.1 to 1.6.3}. */
         String text() {
             return Arrays.stream(Agent.values())
                     .map(agent -> agent.title()

@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands that lead from a result to a pass. Each has all the options that are known to be missing, so that no run is spent on one of them.
+ * Suggests the commands to run after a result of {@code nonet try} that is no pass. Each has all the options that are known to be missing,
+ * so that no run is spent on one of them.
  *
  * @param open its problems without those that are accepted
  * @param typed the command that has led to this result

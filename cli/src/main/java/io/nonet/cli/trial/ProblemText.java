@@ -30,7 +30,7 @@ public final class ProblemText {
         this.isVerbose = isVerbose;
     }
 
-    /** With the advice for the jobs that have survived at the end. */
+    /** Returns the lines, with the advice for the jobs that have survived at the end. */
     public List<String> lines(Diagnosis diagnosis) {
         List<Problem> problems = diagnosis.problems();
         List<String> lines = new ArrayList<>();

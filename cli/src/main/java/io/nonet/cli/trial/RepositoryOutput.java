@@ -63,7 +63,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         return lines;
     }
 
-    /** That for the first job whose trial has left a finding open. */
+    /** Returns the command for the first job whose trial has left a finding open. */
     private List<String> nextCommand(Settings given) {
         for (JobReport job : report.jobs()) {
             Optional<TrialOutcome> trial = results.trialOf(job.name());

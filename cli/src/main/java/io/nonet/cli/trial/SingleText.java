@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells of each single instance whether it comes back by itself, with its data, and how fast. */
+/** Writes the sentences about each service with a single instance: whether it recovers by itself, with its data, and how fast. */
 final class SingleText {
     private SingleText() {}
 

@@ -23,7 +23,7 @@ public record TerminalFrontend(CliContext context, TrialProgress.Detail detail, 
         this(context, isVerbose ? TrialProgress.Detail.STEPS : TrialProgress.Detail.ROUNDS, "try");
     }
 
-    /** The same for another command that runs trials. */
+    /** Creates a frontend for another command that runs trials. */
     TerminalFrontend of(String command) {
         return new TerminalFrontend(context, detail, command);
     }

@@ -38,7 +38,7 @@ import java.util.Set;
  * one begins and when it ends, and a sign of life. With {@code --verbose} it shows each step instead. Thread-safe.
  */
 final class TrialProgress implements TrialDisplay {
-    /** In place of the disturbances, if there are none. */
+    /** This stands in place of the disturbances, if there are none. */
     private static final String START = "start";
 
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);

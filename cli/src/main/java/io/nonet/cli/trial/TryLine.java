@@ -15,7 +15,7 @@ record TryLine(List<String> arguments, Settings settings) {
         return new TryLine(arguments, settings.with(key, text));
     }
 
-    /** The same without disturbances, and so without the options that need one. */
+    /** Returns a copy without disturbances, and so without the options that need one. */
     TryLine onlyStarting() {
         return new TryLine(arguments, settings.without(TrialKeys.NEED_DISTURBANCE)).with(TrialKeys.AGAINST, "none");
     }

@@ -351,7 +351,7 @@ public final class UpCommand extends CliCommand {
         return topology;
     }
 
-    /** With a suffix if it has the default name, and another project has taken that. */
+    /** Returns the topology with a suffix if it has the default name, and another project has taken that. */
     private Topology withOwnName(Topology topology) {
         Project project = new Project(context.workingDirectory());
         if (!project.isDefault(topology.name())) {

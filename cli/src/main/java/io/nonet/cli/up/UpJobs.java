@@ -43,7 +43,7 @@ final class UpJobs extends KeyOptions {
     static final List<Key> KEYS = Stream.concat(InputKeys.ALL.stream(), Stream.of(JobCluster.ALLOW_PRIVILEGED))
             .toList();
 
-    /** Those of an entry of {@code nonet.yaml} that are about its cluster. */
+    /** The keys of an entry of {@code nonet.yaml} that are about its cluster. */
     private static final List<Key> OF_CLUSTER = Stream.concat(
                     TopologyKeys.ALL.stream(), Stream.of(InputKeys.STAND_INS, JobCluster.ALLOW_PRIVILEGED))
             .toList();

@@ -141,7 +141,7 @@ public final class ForwardCommand extends ClusterCommand {
         return services.stream().map(Service::toString).distinct().sorted().collect(Collectors.joining(", "));
     }
 
-    /** Such as {@code 2 healthy instances: …; 1 fails its checks}. */
+    /** Returns a text such as {@code 2 healthy instances: …; 1 fails its checks}. */
     static String inWords(Instances instances) {
         List<Target> healthy = instances.healthy();
         return (healthy.isEmpty()

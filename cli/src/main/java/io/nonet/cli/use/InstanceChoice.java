@@ -22,7 +22,7 @@ final class InstanceChoice implements Forwarder.Choice {
     private final LongSupplier nanos;
     private final Consumer<String> say;
 
-    /** Of the instances whose last connection failed. */
+    /** The times of the instances whose last connection failed. */
     private final Map<Target, Long> failedAt = new HashMap<>();
 
     private List<Target> healthy = List.of();

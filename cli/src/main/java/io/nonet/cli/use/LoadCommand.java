@@ -47,7 +47,7 @@ public final class LoadCommand extends ClusterCommand {
     /** Well below the 100 connections that Nomad allows one address ({@code http_max_conns_per_client}), which other commands share. */
     private static final int AT_ONCE = 32;
 
-    /** For the values that are under way. Each is in memory several times. */
+    /** The memory for the values that are under way. Each is in memory several times. */
     private static final int MEMORY = 64 << 20;
 
     /** {@code maxVariableSize} in {@code nomad/structs/variables.go}. Older versions take less, and say so at the first write. */

@@ -85,7 +85,7 @@ record LoadResult(double asked, Duration ran, Counts counts) {
         return json;
     }
 
-    /** With three digits, such as {@code 99.5} or {@code 1200}. */
+    /** Formats a number with three digits, such as {@code 99.5} or {@code 1200}. */
     static String number(double value) {
         return BigDecimal.valueOf(value)
                 .round(new MathContext(3))

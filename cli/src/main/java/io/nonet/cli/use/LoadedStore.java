@@ -26,7 +26,7 @@ final class LoadedStore {
 
     private static final int DELETIONS_AT_ONCE = 4;
 
-    /** Of its own, so that several loads can run at once. */
+    /** Each load has a prefix of its own, so that several can run at once. */
     final String prefix = "nonet-load/" + UUID.randomUUID().toString().substring(0, 8) + "/";
 
     private final FollowedCluster cluster;

@@ -89,7 +89,7 @@ final class ServiceLookup {
         this.cluster = cluster;
     }
 
-    /** Those that one of the systems lists; empty if none of its servers answers. Needs no leader. */
+    /** Returns the services that one of the systems lists; empty if none of its servers answers. Needs no leader. */
     Optional<List<Service>> listedIn(Agent agent) {
         return ask(
                 agent,
@@ -103,7 +103,7 @@ final class ServiceLookup {
                                 .toList());
     }
 
-    /** Those of the jobs that are not stopped, which may have no instance yet. */
+    /** Returns the services of the jobs that are not stopped, which may have no instance yet. */
     List<Service> declared() {
         return ask(Agent.NOMAD, (server, limit) -> nomad(server, limit, ALL_NAMESPACES).stale().jobs().list().stream()
                         .filter(job -> !job.stop() && job.parentId().isEmpty())

@@ -93,7 +93,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
         return of(cluster, node, warning -> {});
     }
 
-    /** The same, with a warning for each chosen agent that is known not to answer. */
+    /** Works like the overload above, but with a warning for each chosen agent that is known not to answer. */
     static TargetAgents of(Cluster cluster, @Nullable String node, Consumer<String> warnings) {
         Optional<NodeSpec> named = Optional.ofNullable(node).map(cluster::node);
         Map<Agent, Machine> chosen = new ConcurrentHashMap<>();
@@ -136,7 +136,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
         return first;
     }
 
-    /** That of Consul first. */
+    /** Returns the machines, that of Consul first. */
     List<Machine> machines() {
         return Stream.of(consul, nomad, vault).flatMap(Optional::stream).toList();
     }

@@ -53,7 +53,7 @@ public interface ApiValue {
             size = requireNonNullElse(size, new Cost(null));
         }
 
-        /** Its name and ID for messages, such as {@code consul-0 (17)}. */
+        /** Returns its name and ID for messages, such as {@code consul-0 (17)}. */
         public String label() {
             return name + " (" + id + ")";
         }

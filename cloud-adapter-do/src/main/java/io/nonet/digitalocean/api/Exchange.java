@@ -43,7 +43,7 @@ public interface Exchange {
             return new Call("POST", path, Optional.of(body));
         }
 
-        /** Such as {@code GET /v2/droplets}, for messages. */
+        /** Returns a text such as {@code GET /v2/droplets}, for messages. */
         @Override
         public String toString() {
             return method + " " + path;

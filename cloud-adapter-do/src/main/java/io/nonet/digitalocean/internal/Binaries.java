@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 
 /** Where droplets get their programs. */
 public enum Binaries {
-    /** From the release sites. */
+    /** The droplets download them from the release sites. */
     DOWNLOAD,
-    /** From this computer's machine image. */
+    /** Nonet uploads them from this computer's machine image. */
     UPLOAD;
 
     private static final String VARIABLE = "NONET_DROPLET_BINARIES";

@@ -121,7 +121,7 @@ public record MachineSetUp(Programs programs) {
                 "Launch again; if it fails again, keep the machines (--keep always) and check one over SSH.");
     }
 
-    /** The same with another remedy for a failure. */
+    /** Works like the overload above, but with another remedy for a failure. */
     static void step(
             SshMachine machine,
             String what,

@@ -181,7 +181,7 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
          */
         void copy(Versions versions, String path, Path target);
 
-        /** The same for the program of a cluster's Vault. */
+        /** Copies the program of a cluster's Vault out of its image. */
         default void copyVault(Topology topology, Path target) {
             throw new EnvironmentUnusableException(
                     "This computer has no Vault to send.", "Let the machines download it.");

@@ -40,7 +40,7 @@ public final class SshAccess implements AutoCloseable {
     /** The suffix of a new version of the file with the host keys. As a constant, it can be used without the SSH library. */
     public static final String HOST_KEYS_PART = HostKeys.PART;
 
-    /** The same for that file's lock. */
+    /** The suffix of the lock of that file. */
     public static final String HOST_KEYS_LOCK = HostKeys.LOCK;
 
     static final String USER = "root";

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one machine, for commands and tunnels. It connects when needed. A lost SSH session only delays them: see {@link Streams}.
+ * The connection to one droplet, for commands and tunnels. It connects when needed. A lost SSH session only delays them: see
+ * {@link Streams}.
  *
  * <p>Safe for use by several threads.
  */

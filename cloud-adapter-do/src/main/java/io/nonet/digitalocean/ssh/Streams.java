@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class Streams {
-    /** The same as in {@code streams.pl}. */
+    /** This size must equal that in {@code streams.pl}. */
     private static final int PIECE = 32 << 10;
 
     private static final int WINDOW = 2 << 20;

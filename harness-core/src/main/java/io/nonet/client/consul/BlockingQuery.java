@@ -44,7 +44,7 @@ public record BlockingQuery(long index, Duration longest) {
         return after(metadata.index());
     }
 
-    /** The same, after an answer of this index. */
+    /** Returns the next query of a loop after an answer of this index. */
     public BlockingQuery after(long answered) {
         return new BlockingQuery(answered < index ? 0 : Math.max(1, answered), longest);
     }

@@ -31,7 +31,7 @@ public final class ConsulAcl {
         return createToken(name, rules, UUID.randomUUID().toString());
     }
 
-    /** The same with a given secret, which is a UUID that no other token has. */
+    /** Works like the overload above, but with a given secret, which is a UUID that no other token has. */
     public AclToken createToken(String name, String rules, String secret) {
         putPolicy(name, rules);
         return api.put("/v1/acl/token")

@@ -45,18 +45,18 @@ public final class ConsulClient {
         return new ConsulClient(named(HttpApi.atFirstOf(bases, tls)));
     }
 
-    /** The same client with another timeout per call than 10 s; blocking queries add their wait time. */
+    /** Returns a copy of this client with another timeout per call than 10 s; blocking queries add their wait time. */
     public ConsulClient withCallTimeout(Duration timeout) {
         return new ConsulClient(api.withCallTimeout(timeout));
     }
 
-    /** The same client with this consistency mode for reads. */
+    /** Returns a copy of this client with this consistency mode for reads. */
     public ConsulClient with(Consistency consistency) {
         return new ConsulClient(consistency.of(api));
     }
 
     /**
-     * The same client with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
+     * Returns a copy of this client with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
      *
      * @param version returns the agent's current version for the message, such as {@code 1.14.3}
      * @param listener gets each such exception before it is thrown
@@ -66,7 +66,7 @@ public final class ConsulClient {
     }
 
     /**
-     * The same client with the secret of an ACL token.
+     * Returns a copy of this client with the secret of an ACL token.
      *
      * @param secret empty to send no token
      */

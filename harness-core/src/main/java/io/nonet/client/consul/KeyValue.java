@@ -39,7 +39,7 @@ public record KeyValue(
         return Base64.getDecoder().decode(base64);
     }
 
-    /** Without the value, which may be a secret. */
+    /** Leaves out the value, which may be a secret. */
     @Override
     public String toString() {
         return "KeyValue[key=" + key + ", " + bytes().length + " bytes, modifyIndex=" + modifyIndex + "]";

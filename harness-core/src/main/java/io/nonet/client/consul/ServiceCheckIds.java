@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.nonet.client.Json;
 
-/** Consul has an object for each of a session's service checks, where it has only the id for a node's. */
+/** Converts the service checks of a Consul session from and to JSON. Consul uses an object for each of them, but a plain ID for a node check. */
 final class ServiceCheckIds {
     private ServiceCheckIds() {}
 

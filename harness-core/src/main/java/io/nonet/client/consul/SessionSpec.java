@@ -50,27 +50,27 @@ public record SessionSpec(
         return new SessionSpec(name, null, null, Behavior.RELEASE, null, List.of());
     }
 
-    /** The same session with a TTL: it ends if it is not renewed in time. */
+    /** Returns a copy of this session with a TTL: it ends if it is not renewed in time. */
     public SessionSpec withTtl(Duration newTtl) {
         return new SessionSpec(name, newTtl, lockDelay, behavior, nodeChecks, serviceChecks);
     }
 
-    /** The same session with another lock delay; zero for none. */
+    /** Returns a copy of this session with another lock delay; zero for none. */
     public SessionSpec withLockDelay(Duration newLockDelay) {
         return new SessionSpec(name, ttl, newLockDelay, behavior, nodeChecks, serviceChecks);
     }
 
-    /** The same session, but it deletes its locked keys when it ends. */
+    /** Returns a copy of this session, but it deletes its locked keys when it ends. */
     public SessionSpec deletingKeys() {
         return new SessionSpec(name, ttl, lockDelay, Behavior.DELETE, nodeChecks, serviceChecks);
     }
 
-    /** The same session, but these checks of its node end it, in place of {@code serfHealth}. With none it outlives its node. */
+    /** Returns a copy of this session, but these checks of its node end it, in place of {@code serfHealth}. With none it outlives its node. */
     public SessionSpec withNodeChecks(String... checkIds) {
         return new SessionSpec(name, ttl, lockDelay, behavior, List.of(checkIds), serviceChecks);
     }
 
-    /** The same session, but these checks of services end it, too. Create it at the agent that has them. */
+    /** Returns a copy of this session, but these checks of services end it, too. Create it at the agent that has them. */
     public SessionSpec withServiceChecks(String... checkIds) {
         return new SessionSpec(name, ttl, lockDelay, behavior, nodeChecks, List.of(checkIds));
     }

@@ -88,6 +88,6 @@ public record Allocation(
         return ENDED.contains(clientStatus);
     }
 
-    /** Its health in a deployment; null until it is known. */
+    /** The allocation's health in a deployment, which is null until it is known. */
     public record DeploymentHealth(@Nullable Boolean healthy, boolean canary) {}
 }

@@ -43,7 +43,7 @@ public final class Allocations {
         return Map.copyOf(ports);
     }
 
-    /** The same by the ports that they lead to in its bridge network or its containers. */
+    /** Returns an allocation's ports on its node, by the ports that they lead to in its bridge network or its containers. */
     public Map<Integer, Integer> publishedPorts(String id) {
         Map<Integer, Integer> ports = new HashMap<>();
         api.get("/v1/allocation/{allocation}", id).find(AllocatedPorts.class).stream()

@@ -26,7 +26,7 @@ public record DrainSpec(Duration deadline, boolean ignoreSystemJobs) {
         return new DrainSpec(Duration.ofNanos(-1), false);
     }
 
-    /** The same drain, but system jobs keep running. */
+    /** Returns a copy of this drain, but system jobs keep running. */
     public DrainSpec keepingSystemJobs() {
         return new DrainSpec(deadline, true);
     }

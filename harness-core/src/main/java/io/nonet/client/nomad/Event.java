@@ -49,7 +49,7 @@ public record Event(String topic, String type, String key, List<String> filterKe
         return part.isObject() ? Optional.of(Json.convert(part, partType)) : Optional.empty();
     }
 
-    /** Without the payload: a job's environment may hold secrets. */
+    /** Leaves out the payload: a job's environment may hold secrets. */
     @Override
     public String toString() {
         return "Event[" + type + " " + key + " at " + index + "]";

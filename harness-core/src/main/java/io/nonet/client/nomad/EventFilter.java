@@ -41,12 +41,12 @@ public record EventFilter(List<String> topics, long fromIndex, Duration silence)
         return new EventFilter(more, fromIndex, silence);
     }
 
-    /** The same filter, beginning with this Raft index. */
+    /** Returns a copy of this filter, beginning with this Raft index. */
     public EventFilter from(long index) {
         return new EventFilter(topics, index, silence);
     }
 
-    /** The same filter with another limit for silence. */
+    /** Returns a copy of this filter with another limit for silence. */
     public EventFilter silence(Duration limit) {
         return new EventFilter(topics, fromIndex, limit);
     }

@@ -17,7 +17,7 @@ public final class JobHistory {
         this.id = id;
     }
 
-    /** Its allocations, including ended ones. */
+    /** Returns its allocations, including ended ones. */
     public List<Allocation> allocations() {
         return Allocation.stubs(api.get("/v1/job/{job}/allocations", id));
     }
@@ -35,7 +35,7 @@ public final class JobHistory {
         return api.get("/v1/job/{job}/summary", id).send().as(JobSummary.class);
     }
 
-    /** Its versions, newest first. */
+    /** Returns its versions, newest first. */
     public List<Job> versions() {
         return api.get("/v1/job/{job}/versions", id).send().as(Versions.class).versions();
     }

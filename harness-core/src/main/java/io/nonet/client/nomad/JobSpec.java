@@ -57,7 +57,7 @@ public record JobSpec(ObjectNode json) {
         return with(job -> job.withObject("/TaskGroups/0").put("Count", count));
     }
 
-    /** Only the job's id: its environment may hold secrets. */
+    /** Shows only the job's id: its environment may hold secrets. */
     @Override
     public String toString() {
         return "JobSpec[" + id() + "]";

@@ -45,23 +45,23 @@ public final class NomadClient {
         return new NomadClient(named(HttpApi.atFirstOf(bases, tls)));
     }
 
-    /** The same client with another timeout per call than 10 s. */
+    /** Returns a copy of this client with another timeout per call than 10 s. */
     public NomadClient withCallTimeout(Duration timeout) {
         return new NomadClient(api.withCallTimeout(timeout));
     }
 
-    /** The same client with stale reads: any server answers, not only the leader. */
+    /** Returns a copy of this client with stale reads: any server answers, not only the leader. */
     public NomadClient stale() {
         return new NomadClient(api.withReadFlag("stale"));
     }
 
-    /** The same client for another namespace than {@code default}; for lists, {@code *} means all namespaces. */
+    /** Returns a copy of this client for another namespace than {@code default}; for lists, {@code *} means all namespaces. */
     public NomadClient inNamespace(String namespace) {
         return new NomadClient(api.withQuery("namespace", namespace));
     }
 
     /**
-     * The same client with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
+     * Returns a copy of this client with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
      *
      * @param version returns the agent's current version for the message, such as {@code 1.6.3}
      * @param listener gets each such exception before it is thrown
@@ -71,7 +71,7 @@ public final class NomadClient {
     }
 
     /**
-     * The same client with the secret of an ACL token.
+     * Returns a copy of this client with the secret of an ACL token.
      *
      * @param secret empty to send no token
      */

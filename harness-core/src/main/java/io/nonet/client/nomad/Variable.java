@@ -14,7 +14,7 @@ public record Variable(
         items = Map.copyOf(items);
     }
 
-    /** Without the items, which may be secrets. */
+    /** Leaves out the items, which may be secrets. */
     @Override
     public String toString() {
         return "Variable[path=" + path + ", " + items.size() + " items, modifyIndex=" + modifyIndex + "]";

@@ -38,12 +38,12 @@ public final class VaultClient {
         return new VaultClient(HttpApi.at(base, tls));
     }
 
-    /** The same client with a token; an empty one sends none. */
+    /** Returns a copy of this client with a token; an empty one sends none. */
     public VaultClient withToken(String token) {
         return new VaultClient(api.withHeader("X-Vault-Token", token));
     }
 
-    /** The same client with another timeout per call than 10 s. */
+    /** Returns a copy of this client with another timeout per call than 10 s. */
     public VaultClient withCallTimeout(Duration timeout) {
         return new VaultClient(api.withCallTimeout(timeout));
     }
@@ -107,7 +107,7 @@ public final class VaultClient {
         return table("sys/mounts");
     }
 
-    /** The same for auth methods. */
+    /** Returns the description of each auth method, by its path without a slash at the end. */
     public Map<String, JsonNode> authMethods() {
         return table("sys/auth");
     }

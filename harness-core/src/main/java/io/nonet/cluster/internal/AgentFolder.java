@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Reads the folder of {@code --like}. It opens no keys, certificates or hidden files, except {@code .env}. */
+/**
+ * Reads the folder with the user's own Consul and Nomad configuration ({@code --like}), and builds the topology that it describes. It opens
+ * no keys, certificates or hidden files, except {@code .env}.
+ */
 public final class AgentFolder extends SimpleFileVisitor<Path> {
     private static final int MOST_ENTRIES = 50_000;
     private static final int MOST_BYTES = 64 << 20;

@@ -65,12 +65,12 @@ public final class AgentTimers {
         return Duration.ofSeconds((3 + 2L * ELECTION_ROUNDS) * raftMultiplier());
     }
 
-    /** Of Nomad's servers. */
+    /** Returns {@code heartbeat_grace} of Nomad's servers. */
     public Duration heartbeatGrace() {
         return longest("/Server/HeartbeatGrace", 10);
     }
 
-    /** Of Nomad's servers. */
+    /** Returns {@code min_heartbeat_ttl} of Nomad's servers. */
     public Duration minHeartbeatTtl() {
         return longest("/Server/MinHeartbeatTTL", 10);
     }
@@ -109,7 +109,7 @@ public final class AgentTimers {
         return longest("/GossipLANProbeInterval", isConsul ? 1 : 5);
     }
 
-    /** For how many of these intervals a suspected member can prove that it is alive. */
+    /** Returns for how many of these intervals a suspected member can prove that it is alive. */
     public int suspicionMultiplier() {
         return largest("/GossipLANSuspicionMult", isConsul ? 4 : 6);
     }

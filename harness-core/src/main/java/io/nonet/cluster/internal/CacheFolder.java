@@ -3,7 +3,7 @@ package io.nonet.cluster.internal;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Finds the user's folder for what Nonet can make again. */
+/** Finds the user's cache folder, in which Nonet keeps what it can download or build again. */
 public final class CacheFolder {
     private CacheFolder() {}
 

@@ -6,8 +6,8 @@ import java.net.Socket;
 import java.util.function.BooleanSupplier;
 
 /**
- * Gives a cluster's network addresses of which one TCP port leads back to this process. A provider that can do so implements this in its
- * provisioner of nodes. A gateway ends with this process, and with the cluster.
+ * Opens gateways: addresses on a cluster's network with one TCP port that leads back to this process, so that tasks can call a test's own
+ * servers. A provider that can do so implements this in its provisioner of nodes. A gateway ends with this process, and with the cluster.
  */
 public interface Gateways {
     /** The key in the metadata of a Consul service whose address is a gateway. */

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** A folder with keys, which only its owner can read and Git passes over. */
+/** Creates a folder for keys, which only its owner can read and which Git ignores. */
 public final class IgnoredFolder {
     private static final String FILE = ".gitignore";
 

@@ -183,7 +183,7 @@ public enum KnownDifference {
 
     /** The clusters that have a difference. */
     public enum When {
-        /** Those without {@code --like}. */
+        /** The clusters that were launched without {@code --like}. */
         BY_DEFAULT,
         WITH_LIKE,
         ALWAYS,
@@ -207,7 +207,7 @@ public enum KnownDifference {
         WITH_ACLS("clusters with ACLs"),
         VAULT("clusters with Vault");
 
-        /** In Markdown. */
+        /** The description, in Markdown. */
         public final String words;
 
         Where(String words) {
@@ -275,7 +275,7 @@ public enum KnownDifference {
     }
 
     /**
-     * Those that at least one node of a cluster has.
+     * Returns the differences that at least one node of a cluster has.
      *
      * @param provider such as {@code docker}
      * @param isEnded whether a file of the user has ended one on a node

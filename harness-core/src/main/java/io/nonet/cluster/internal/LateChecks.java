@@ -12,7 +12,7 @@ public final class LateChecks implements AutoCloseable {
 
     private final String cluster;
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
-    /** Those of the class that has set the cluster up. */
+    /** The checks of the class that has set the cluster up. */
     private final Optional<LateChecks> outer;
 
     private LateChecks(String cluster) {

@@ -15,8 +15,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tells a refusal from no answer yet. An answer or a refusal is a fact at once. A missed time limit is none, since a busy host misses it,
- * too: the question is asked again with twice the limit, until the limits add up to 30 s. So the question must be safe to repeat.
+ * Retries a call that has timed out, since a time-out on a busy host does not prove that an agent is down. A response or a refused
+ * connection is final at once. After a time-out the call is repeated with twice the limit, until the limits add up to 30 s. So the call
+ * must be safe to repeat.
  *
  * <p>Silence is believed at once only if the caller knows its reason, such as a fault that has frozen the agent.
  */

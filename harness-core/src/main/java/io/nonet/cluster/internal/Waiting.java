@@ -21,7 +21,10 @@ import org.awaitility.core.EvaluatedCondition;
 import org.awaitility.core.IgnoredException;
 import org.awaitility.core.TerminalFailureException;
 
-/** Begins all of Nonet's waits, so that each ends at an interrupt, such as that of JUnit's {@code @Timeout}. Awaitility itself goes on. */
+/**
+ * Creates the Awaitility waits that Nonet uses. Unlike plain ones, they end when the thread is interrupted, for example by JUnit's
+ * {@code @Timeout}.
+ */
 public final class Waiting {
     private Waiting() {}
 

@@ -9,7 +9,10 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.util.List;
 
-/** Does what some versions of Nomad leave undone. On the others it makes no call. */
+/**
+ * Works around scheduler bugs of some Nomad versions, such as jobs that are not evaluated when a client returns. On other versions it makes
+ * no call.
+ */
 public record Workarounds(Topology topology, NomadClient nomad) {
     /**
      * Stops what Nomad has left running of jobs that were stopped. Call it until they have ended: each call makes Nomad stop more groups,

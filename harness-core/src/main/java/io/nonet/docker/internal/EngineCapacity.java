@@ -8,7 +8,7 @@ import com.github.dockerjava.api.model.Info;
 import io.nonet.docker.EngineConnection;
 import java.io.IOException;
 
-/** What the engine has for all containers. That of Docker Desktop has less than its computer. */
+/** The processors and memory that the Docker engine has for all containers. Docker Desktop's engine has less than its host. */
 public record EngineCapacity(int processors, long megabytes) {
     /** Asks the engine. One that does not tell counts as the smallest. */
     public static EngineCapacity read() {

@@ -1,6 +1,6 @@
 package io.nonet.docker.internal;
 
-/** This host's engine has an image, but does not give all of it. */
+/** The host's Docker engine has an image, but cannot export all of it. */
 public final class ExportException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -75,12 +75,12 @@ public final class HostImages implements AutoCloseable {
         return open(SILENCE);
     }
 
-    /** The same, with another limit for the engine's silence. */
+    /** Connects to the engine with another limit for its silence. */
     public static HostImages open(Duration silence) {
         return new HostImages(EngineConnection.openHttp(silence), Optional.empty());
     }
 
-    /** The same for machines of this architecture. A laptop's may differ from that of droplets. */
+    /** Connects to the engine, for images of this architecture. A laptop's may differ from that of droplets. */
     public static HostImages openFor(String wanted) {
         HostImages own = open();
         try {
@@ -247,7 +247,7 @@ public final class HostImages implements AutoCloseable {
         return URLEncoder.encode(text, UTF_8);
     }
 
-    /** Such as {@code 120 MB}, in the units that Docker prints. */
+    /** Returns a text such as {@code 120 MB}, in the units that Docker prints. */
     public static String megabytes(long bytes) {
         return (bytes + 999_999) / 1_000_000 + " MB";
     }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code docker save} writes, on its way from this host's engine to another. */
+/** The archive that {@code docker save} writes, while it is streamed from the host's Docker engine to another. */
 final class ImageArchive {
     /** An engine that unpacks less is taken to hang. */
     private static final long BYTES_PER_SECOND = 1_000_000;

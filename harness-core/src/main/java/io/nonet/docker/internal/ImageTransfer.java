@@ -65,7 +65,7 @@ public final class ImageTransfer {
     private final String note;
     private final String folder;
 
-    /** For copies that get these names, each with a tag. */
+    /** Creates a transfer for copies that get these names, each with a tag. */
     public ImageTransfer(HostImages host, HostImages.Image image, List<String> names) {
         this.host = host;
         this.image = image;

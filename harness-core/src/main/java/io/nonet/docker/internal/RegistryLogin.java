@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import java.util.Base64;
 
-/** What a registry asks for. A part that it does not need is empty. */
+/** The credentials for a Docker registry. Parts that the registry does not need are empty. */
 public record RegistryLogin(String user, String password, String identityToken, String registryToken) {
-    /** For public images. */
+    /** No credentials, for public images. */
     public static final RegistryLogin NONE = of("", "");
 
     /** A login without tokens. */

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The logins for one registry, found as the {@code docker} command finds them: the engine knows none itself. Testcontainers can look for
- * them, too, but only in one file, and it does not say why it has found none.
+ * Finds the credentials for one Docker registry as the {@code docker} command does, since the engine itself stores none. Testcontainers can
+ * look for them, too, but only in one file, and it does not say why it has found none.
  */
 public final class RegistryLogins {
     /** A helper may ask the user to unlock a keychain. */
@@ -78,7 +78,7 @@ public final class RegistryLogins {
         return this;
     }
 
-    /** In the order in which they were added. */
+    /** Returns the credentials in the order in which they were added. */
     public List<RegistryLogin> found() {
         return List.copyOf(found);
     }

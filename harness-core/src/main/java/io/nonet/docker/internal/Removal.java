@@ -6,7 +6,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import io.nonet.cluster.EnvironmentUnusableException;
 
-/** Removes resources of the engine that others may be removing, too. */
+/** Removes Docker containers and other resources, and tolerates that another process removes them at the same time. */
 public final class Removal {
     private Removal() {}
 

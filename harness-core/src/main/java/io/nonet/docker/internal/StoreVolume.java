@@ -28,12 +28,12 @@ public record StoreVolume(String name) {
     /** The beginning of all names. Earlier releases had one volume of just this name, which their clusters still use. */
     public static final String PREFIX = "nonet-image-store";
 
-    /** In all containers, since links lead there. */
+    /** The volume's mount point. It is equal in all containers, since links lead there. */
     static final String FOLDER = "/var/lib/nonet-store";
 
     private static final Pattern NAME = Pattern.compile(PREFIX + "(-[0-9a-f]{16})?");
 
-    /** That of the clusters which are launched in this folder. */
+    /** Returns the volume of the clusters which are launched in this folder. */
     public static StoreVolume ofProject(Path folder) {
         byte[] path = folder.toAbsolutePath().normalize().toString().getBytes(UTF_8);
         return new StoreVolume(
@@ -55,7 +55,7 @@ public record StoreVolume(String name) {
                 Stream.ofNullable(container.getMounts()).flatMap(List::stream).map(ContainerMount::getName));
     }
 
-    /** Those of all projects, and last that of earlier releases. */
+    /** Returns the volumes of all projects, and last that of earlier releases. */
     static List<StoreVolume> all(DockerClient docker) {
         List<InspectVolumeResponse> volumes = docker.listVolumesCmd()
                 .withFilter("name", List.of(PREFIX))
@@ -71,7 +71,7 @@ public record StoreVolume(String name) {
                 .map(StoreVolume::new);
     }
 
-    /** Those that these containers have mounted, and in which they find no image. They need not run. */
+    /** Returns the volumes that these containers have mounted, and in which they find no image. They need not run. */
     public static List<StoreVolume> emptyIn(DockerClient docker, List<Container> containers) {
         Map<StoreVolume, String> users = new HashMap<>();
         for (Container container : containers) {
@@ -95,7 +95,7 @@ public record StoreVolume(String name) {
         }
     }
 
-    /** For a client. The engine creates the volume if it is missing. */
+    /** Returns the read-only mount for a Nomad client. The engine creates the volume if it is missing. */
     public Bind readOnly() {
         return Bind.parse(name + ":" + FOLDER + ":ro");
     }

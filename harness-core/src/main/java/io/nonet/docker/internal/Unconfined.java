@@ -4,14 +4,14 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import java.util.List;
 
-/** The settings of a container that may use its capabilities as root on a machine does. */
+/** The Docker settings with which a container can use its Linux capabilities as freely as root on a real machine. */
 public final class Unconfined {
-    /** Of SELinux: its rules for containers forbid the packet filter, mounts and the engine inside. */
+    /** The security options. SELinux's rules for containers would forbid the packet filter, mounts and the engine inside. */
     private static final List<String> SECURITY = List.of("seccomp=unconfined", "apparmor=unconfined", "label=disable");
 
     private Unconfined() {}
 
-    /** With these capabilities besides the usual ones. */
+    /** Returns the settings with these capabilities besides the usual ones. */
     public static HostConfig host(Capability... capabilities) {
         return HostConfig.newHostConfig()
                 .withCapAdd(capabilities)

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The run of a cluster that {@code nonet up} has left running. Its {@code run.json} ends with the launch. Each later command writes a run file
- * of its own in {@code commands/}, so commands need no lock, and one that is killed cannot spoil what the others record.
+ * The recorded history of a cluster that {@code nonet up} has left running. Its {@code run.json} ends with the launch. Each later command
+ * writes a run file of its own in {@code commands/}, so commands need no lock, and one that is killed cannot spoil what the others record.
  *
  * @param folder the run's folder
  */
 public record KeptRun(Path folder) {
     private static final int MOST_COMMANDS = 5000;
 
-    /** Of all commands, with the copies of their files. */
+    /** The size limit of all commands, with the copies of their files. */
     public static final int MOST_MEBIBYTES = 64;
 
     public static final String FULL =
@@ -48,7 +48,7 @@ public record KeptRun(Path folder) {
         return folder.resolve("gathered.json");
     }
 
-    /** Its observations, at the times at which they happened. */
+    /** Returns its observations, at the times at which they happened. */
     public List<TimedObservation<?>> gathered() {
         return read(gatheredFile());
     }

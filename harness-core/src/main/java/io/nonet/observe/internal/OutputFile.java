@@ -30,7 +30,7 @@ import java.util.zip.CheckedInputStream;
  * checksum in the microseconds of its modification time.
  */
 public final class OutputFile {
-    /** In bytes; more than a full record gives. */
+    /** The size limit in bytes, which is more than a full record gives. */
     private static final long LARGEST_TEXT = 128L << 20;
 
     private final Path path;
@@ -82,7 +82,7 @@ public final class OutputFile {
         overwrite(text);
     }
 
-    /** The same, but only its owner can read a new file, and missing folders are created. */
+    /** Writes the text with its checksum, so that only its owner can read a new file, and creates missing folders. */
     public void writePrivately(String text) throws IOException {
         if (!Files.exists(path, NOFOLLOW_LINKS)) {
             Files.createDirectories(path.resolveSibling(""));
@@ -222,7 +222,7 @@ public final class OutputFile {
             super(words(file));
         }
 
-        /** Its message. */
+        /** Returns its message. */
         public static String words(Path file) {
             return file
                     + " was not written by Nonet, or was edited since, so it stays as it is. Choose another place, or remove it";

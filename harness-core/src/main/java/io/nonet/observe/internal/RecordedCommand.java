@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A command that has worked on a kept cluster.
+ * The record of one command that has worked on a cluster that {@code nonet up} left running.
  *
  * @param run the folder of the cluster's run
  * @param observations all that the command recorded, from its {@link CommandStarted} on

@@ -10,8 +10,9 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What Nonet does for a cluster that would do it late by itself, or never, such as a join after a partition. Nobody does that in
- * production, so it must come after all checks and figures that it could improve. Reports list it as Nonet's.
+ * Records the interventions with which Nonet gets a cluster to recover that would do so late or never, such as a {@code join} after a
+ * partition. Nobody does this in production, so a repair must come after all checks and measurements that it could improve. Reports list
+ * repairs apart from the test's own steps, and {@code --no-repair} turns them off.
  */
 public final class Repair {
     /** The id of all such steps in a run file. */
@@ -34,7 +35,7 @@ public final class Repair {
         return DISABLED.containsKey(timeline);
     }
 
-    /** In a run that gets no help, records that this is left out, unless the run says so already. */
+    /** In a run without repairs, records that this one is left out, unless the run says so already. */
     public static void leaveOut(Timeline timeline, String what) {
         Set<String> leftOut = DISABLED.get(timeline);
         if (leftOut != null && leftOut.add(what)) {

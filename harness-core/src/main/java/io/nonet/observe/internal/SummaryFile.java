@@ -3,7 +3,7 @@ package io.nonet.observe.internal;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The files beside the runs that tell of several runs together. */
+/** The files in the folder {@code runs} that summarize several runs. */
 public enum SummaryFile {
     INDEX("index.html", OutputFormat.HTML),
     JSON("summary.json", OutputFormat.JSON),
@@ -13,7 +13,7 @@ public enum SummaryFile {
     /** The page of a repository's jobs. */
     JOBS("jobs.html", OutputFormat.HTML);
 
-    /** Those that need only the run files. */
+    /** The files that need only the run files. */
     public static final List<SummaryFile> OF_RUNS = List.of(INDEX, JSON, MARKDOWN, JUNIT, OPEN_TEST_REPORT);
 
     private final String fileName;
@@ -24,7 +24,7 @@ public enum SummaryFile {
         this.format = format;
     }
 
-    /** Its usual place in a folder of runs. */
+    /** Returns its usual place in a folder of runs. */
     public Path in(Path runs) {
         return runs.resolve(fileName);
     }

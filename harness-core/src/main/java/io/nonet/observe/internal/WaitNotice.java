@@ -4,7 +4,7 @@ import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
 
-/** Tells the user of one long wait what it is for. Not thread-safe. */
+/** Tells the user what a long wait is waiting for. Not thread-safe. */
 public final class WaitNotice {
     /** A server that was down gets its vote back after 10 s, so a wait of this length is worth a word. */
     private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -14,7 +14,7 @@ public final class WaitNotice {
     private final long start;
     private long lastNotice;
 
-    /** For a wait that begins now. */
+    /** Creates a notice for a wait that begins now. */
     public WaitNotice(Timeline timeline, Duration limit) {
         this.timeline = timeline;
         this.limit = limit;

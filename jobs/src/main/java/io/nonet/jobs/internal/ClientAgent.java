@@ -10,7 +10,7 @@ import io.nonet.cluster.ServiceControl;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyParts;
 
-/** What stopping the Nomad agent of a client does, by the agent's own report. */
+/** Tells what happens to a client's tasks when its Nomad agent is stopped, according to the settings that the agent reports. */
 public record ClientAgent(Cluster cluster, NodeSpec client) {
     public boolean drainsAtStop() {
         JsonNode settings = settings();

@@ -17,11 +17,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides which of the things that a job needs are written into a cluster. On a cluster that keeps its data, what is there already is
- * replaced only by a value that the user gives, and has not given the last time. Thread-safe.
+ * Decides whether the Consul keys, variables and secrets that a job needs may be written to a cluster. On a long-lived cluster, an existing
+ * value is replaced only if the user gives a value that differs from the one they gave last time. Thread-safe.
  */
 public final class KeptData {
-    /** For a test, whose jobs get all that they need anew. */
+    /** This is for a test, whose jobs get all that they need anew. */
     public static final KeptData NONE = new KeptData(Optional.empty(), Set.of());
 
     public static final String KEY = "key ";
@@ -40,7 +40,7 @@ public final class KeptData {
         this.given = Set.copyOf(given);
     }
 
-    /** For a cluster that is given no keys or variables. */
+    /** Creates the rules for a cluster that is given no keys or variables. */
     public static KeptData of(ClusterDirectory directory) {
         return of(directory, Set.of(), Set.of());
     }
@@ -76,7 +76,7 @@ public final class KeptData {
         }
     }
 
-    /** The same for what only the user can have given. */
+    /** Writes something that only the user can have given, if that is due. */
     public void putGiven(String name, Object value, BooleanSupplier exists, Runnable write) {
         if (!isKept() || !wasGiven(name, value) || !exists.getAsBoolean()) {
             write.run();

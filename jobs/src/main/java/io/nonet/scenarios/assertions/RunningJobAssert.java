@@ -269,8 +269,8 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     }
 
     /**
-     * Those of some running allocations that have the name of another. Canaries do not count, as each has the name of the allocation that it
-     * may replace.
+     * Returns those running allocations that have the name of another. Canaries do not count, as each has the name of the allocation that
+     * it may replace.
      *
      * @param onEachNode whether each node may run an allocation of the same name, as with system jobs
      */

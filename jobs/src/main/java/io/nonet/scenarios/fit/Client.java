@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A Nomad client whose properties are chosen for the groups that it takes. An empty value is one that is not set. */
+/**
+ * A Nomad client of the test cluster while it is being planned. Its properties are chosen to suit the task groups that are assigned to it.
+ * An empty value is one that is not set.
+ */
 final class Client {
     final List<GroupRequirements> taken = new ArrayList<>();
 

@@ -10,11 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Says in words what a fitted topology has, and the one it came from has not. */
+/** Describes for the user what {@link ClusterFit} has added to a topology so that the jobs can be placed. */
 final class Differences {
     private Differences() {}
 
-    /** Those that are not about its clients. */
+    /** Returns the differences that are not about its clients. */
     static List<String> ofCluster(Topology base, Topology fitted) {
         List<String> lines = new ArrayList<>();
         if (!fitted.region().equals(base.region())) {

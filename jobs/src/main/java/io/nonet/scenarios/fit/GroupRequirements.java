@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What one group of a job asks of its clients. */
+/** The constraints, drivers, volumes and networks that one task group requires of its Nomad clients. */
 final class GroupRequirements {
     /** A property of Nonet's own, followed by the name of a volume that only one client has. */
     static final String ONLY_VOLUME = "volume.unique.";

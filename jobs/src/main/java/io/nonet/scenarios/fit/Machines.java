@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The attributes that Nonet does not pretend: a task or Nomad itself would notice.
+ * Checks a job's constraints on those node attributes that Nonet cannot fake, because a task or Nomad itself would notice.
  *
  * @param architecture as Go names it, such as {@code amd64}
  */

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Gives clients like the user's only what their files cannot say: the attributes and the size of their machines. */
+/**
+ * Fits jobs to clients that copy the user's configuration ({@code --like}). It changes only what that configuration cannot state: the
+ * attributes and the size of the machines.
+ */
 final class OwnClients {
     private final Topology base;
     private final Map<NodeSpec, Client> clients = new LinkedHashMap<>();

@@ -9,7 +9,10 @@ import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.RevealedValues;
 import java.util.List;
 
-/** Gives clients like the user's the values that jobs need and that Nonet has masked or assumed, since that must not count against a job. */
+/**
+ * Gives clients that copy the user's configuration ({@code --like}) the values that jobs need, such as metadata that Nonet has masked or a
+ * template has left open. A job must not fail for lack of these.
+ */
 final class WithheldValues {
     private WithheldValues() {}
 

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A job as Nonet runs it: with shared host volumes for its CSI volumes, and with {@linkplain JobNeeds#standIns stand-ins} if they are asked
- * for. No cluster is needed for that.
+ * A parsed job, changed so that it can run on a test cluster. CSI volumes become shared host volumes, and tasks become {@linkplain
+ * JobNeeds#standIns dummy programs} if the user asks for that. No cluster is needed for that.
  *
  * @param file its needs include what was made up
  * @param unset the variables that have no value, unless the job has stand-ins. It cannot run then; placeholders only let it be read
@@ -69,7 +69,7 @@ public record AdaptedJob(
         return parse(file, parser, Rewrite.IF_REFUSED).adapted();
     }
 
-    /** The same for a cluster of this topology. Unless a version was chosen, newer settings are left out or translated. */
+    /** Reads a job for a cluster of this topology. Unless a version was chosen, newer settings are left out or translated. */
     public static AdaptedJob of(JobFile file, Topology topology, Function<JobFile, JobSpec> parser) {
         boolean isDefault = !JobSource.reading(file).isVersionChosen()
                 && topology.nodes(Agent.NOMAD).stream()
@@ -417,7 +417,7 @@ public record AdaptedJob(
                 && file.needs().dispatch().payload().isEmpty();
     }
 
-    /** Its substitutes, and the host volumes that one client of this topology would have for it. */
+    /** Returns its substitutes, and the host volumes that one client of this topology would have for it. */
     public Substitutes substitutesOn(Topology topology) {
         return substitutes.and(VolumeLayout.expected(topology, this).changing(text -> GivenValues.hide(file, text)));
     }
@@ -458,7 +458,10 @@ public record AdaptedJob(
         return new ObstacleList(found);
     }
 
-    /** The same for the job as a cluster of this topology would get it. Empty also if that has the wrong version, which is an obstacle. */
+    /**
+     * Returns why the job is invalid in the form in which a cluster of this topology would get it. Empty also if that has the wrong
+     * version, which is an obstacle.
+     */
     public Optional<String> invalidity(Machine machine, Topology topology) {
         return errors(machine, topology).map(AdaptedJob::eachInALine);
     }

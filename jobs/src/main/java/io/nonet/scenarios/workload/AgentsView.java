@@ -9,7 +9,7 @@ import io.nonet.topology.internal.ConsulNames;
 import java.time.Duration;
 import java.util.List;
 
-/** Health of services by the Consul agents on their nodes, which Nomad relies on. Consul's servers may learn it later. */
+/** The health of services as the Consul agents on their own nodes see it, which is what Nomad relies on. Consul's servers may learn it later. */
 public record AgentsView(Cluster cluster) {
     /**
      * How late an agent may report a check's new status to the servers. If a full sync is due while a service is being registered, the

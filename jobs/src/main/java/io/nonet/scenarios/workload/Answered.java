@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The result of one request.
+ * The result of one request to a service: when it was sent, how long it took, and its response or its error.
  *
  * @param target where the request was sent, such as {@code nomad-client-0 10.83.7.17:24310}
  * @param startNanos start on the timeline
@@ -25,7 +25,7 @@ public record Answered(String target, long startNanos, Duration latency, String 
         requireNonNull(error, "error");
     }
 
-    /** For a request that could not be sent, since Consul listed no instance. */
+    /** Makes the result for a request that could not be sent, since Consul listed no instance. */
     static Answered withoutInstance(long startNanos) {
         return new Answered(NO_TARGET, startNanos, Duration.ZERO, "", Optional.of("no instance"));
     }

@@ -47,7 +47,7 @@ final class ClientRestart {
 
     private ClientRestart() {}
 
-    /** Also applies the files that were added to the agents' configuration. */
+    /** Restarts the clients, which also applies the files that were added to the agents' configuration. */
     static void run(Cluster cluster, JobNeeds.Registry registry) {
         String settingsId = UUID.randomUUID().toString();
         Optional<DockerLogin> login = registry.login().map(DockerLogin::read);

@@ -21,7 +21,8 @@ import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * Steps and checks on a cluster, recorded in a {@link Story}. A scenario implements this, so it reads like its report:
+ * The steps, checks and waits with which a test on a cluster is written. A {@link Story} records each for the report. A scenario implements
+ * this, so it reads like its report:
  *
  * <pre>{@code
  * try (var cut = inject("cut the leader off", fault)) {

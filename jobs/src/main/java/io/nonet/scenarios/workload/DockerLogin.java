@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The logins in a user's configuration of Docker. All else in it, such as contexts, credential helpers and plugins, names things that only
- * the user's computer has.
+ * The registry credentials in the user's Docker {@code config.json}. All else in it, such as contexts, credential helpers and plugins,
+ * names things that only the user's computer has.
  */
 final class DockerLogin {
     private final Path file;

@@ -30,7 +30,7 @@ public final class EnvoyImages {
         PauseImage.provide(cluster);
     }
 
-    /** The same for those of one job. */
+    /** Prepares the clients for the sidecars and gateways of one job. */
     static void provide(Cluster cluster, JobSpec spec) {
         provide(
                 cluster,

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
-/** Collects the values that were given for a job, to hide them. {@link SecretValues} has the rule for what stays visible. */
+/**
+ * Collects the values that the user gave for a job, such as variables and secrets, so that they can be redacted from all output.
+ * {@link SecretValues} has the rule for what stays visible.
+ */
 public final class GivenValues {
     /** {@code DispatchPayloadSizeLimit} in {@code nomad/job_endpoint.go} of Nomad 1.6.3. */
     private static final int LARGEST_PAYLOAD = 16 << 10;
@@ -58,7 +61,7 @@ public final class GivenValues {
                 .toList();
     }
 
-    /** Its text; none if it cannot be read, or is more than Nomad takes. The dispatch says so. */
+    /** Returns its text; none if it cannot be read, or is more than Nomad takes. The dispatch says so. */
     private static List<String> payload(Path file) {
         try {
             return Files.isRegularFile(file) && Files.size(file) <= LARGEST_PAYLOAD
@@ -69,7 +72,7 @@ public final class GivenValues {
         }
     }
 
-    /** Without the placeholders that a job with stand-ins has among its needs. */
+    /** Returns the given values, without the placeholders that a job with stand-ins has among its needs. */
     private static List<String> given(JobNeeds needs, Map<String, String> values) {
         return values.values().stream()
                 .filter(value -> !needs.standIns() || !value.matches("(?i)" + TemplateData.PLACEHOLDER + "(=1)?"))

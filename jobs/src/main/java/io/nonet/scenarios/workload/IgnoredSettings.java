@@ -35,7 +35,7 @@ final class IgnoredSettings {
 
     final Set<String> warnings = new LinkedHashSet<>();
 
-    /** Of Nomad's servers. */
+    /** The version of Nomad's servers. */
     private final String version;
 
     private final boolean hasAcls;

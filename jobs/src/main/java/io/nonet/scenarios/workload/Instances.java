@@ -69,7 +69,7 @@ public final class Instances implements AutoCloseable {
         return new Instances(consul, service, passes, timeline);
     }
 
-    /** The same with the instances that pass a test of your own besides. It sees each instance of each answer. */
+    /** Follows the healthy instances, and also those that pass a test of your own. It sees each instance of each answer. */
     public static Instances followAtAgents(Cluster cluster, String service, Predicate<ServiceInstance> alsoCounts) {
         return new Instances(
                 cluster.consul(), service, alsoCounts.or(new AgentsView(cluster)::passes), cluster.timeline());

@@ -190,7 +190,7 @@ public final class JobFile {
         return hcl;
     }
 
-    /** Its absolute path; empty unless the file was {@linkplain #read read}. */
+    /** Returns its absolute path; empty unless the file was {@linkplain #read read}. */
     public Optional<Path> path() {
         return path;
     }
@@ -224,7 +224,7 @@ public final class JobFile {
         return List.of(name, hcl, path, variables, variableFiles, needs, reading);
     }
 
-    /** Only the file's name: its text and its variables may hold secrets. */
+    /** Shows only the file's name: its text and its variables may hold secrets. */
     @Override
     public String toString() {
         return "JobFile[" + name + "]";

@@ -38,7 +38,7 @@ public final class JobFileException extends RuntimeException {
         return obstacle == null ? Obstacle.of(Story.reason(this)) : obstacle;
     }
 
-    /** The same without secrets. If it has any, it loses its causes, which a stack trace prints. */
+    /** Returns a copy without secrets. If it has any, it loses its causes, which a stack trace prints. */
     JobFileException without(Redaction redaction) {
         if (Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
                 .map(Story::reason)

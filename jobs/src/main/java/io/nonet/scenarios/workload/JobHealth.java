@@ -28,7 +28,10 @@ record JobHealth(RunningJob job) {
         return ofAllocations(instance -> instance);
     }
 
-    /** The same with the output of each failing check. Consul's servers get that only every five minutes while its status stays the same. */
+    /**
+     * Returns the health of the allocations, with the output of each failing check. Consul's servers get that only every five minutes while
+     * its status stays the same.
+     */
     List<AllocationHealth> withOutputs() {
         return ofAllocations(this::withOutputs);
     }

@@ -220,7 +220,7 @@ public record JobNeeds(
     public enum Sharing {
         /** Each has a copy of its own. */
         EACH,
-        /** Only one has it, so the groups that mount it run there. */
+        /** Only one client has the volume, so the groups that mount it run there. */
         ONE,
         /** All have the same folder, as with NFS. */
         SHARED
@@ -238,7 +238,7 @@ public record JobNeeds(
             return mirror.isPresent() || login.isPresent() || proxy.isPresent();
         }
 
-        /** Only the login file: the URLs may contain passwords. */
+        /** Shows only the login file: the URLs may contain passwords. */
         @Override
         public String toString() {
             return "Registry[login=" + login + "]";

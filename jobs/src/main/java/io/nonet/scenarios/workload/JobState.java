@@ -23,7 +23,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * One look of a wait at a job, and what the job lacks at that moment.
+ * A snapshot of a job's allocations, deployment and evaluations, taken in one poll of a wait. It tells what the job still lacks at that
+ * moment.
  *
  * @param job with the specification of that version
  * @param all the allocations of all versions
@@ -59,7 +60,7 @@ record JobState(
         return all.stream().map(AllocationHealth::allocation).toList();
     }
 
-    /** Those of any version that should run, and do or are about to. */
+    /** Returns the allocations of any version that should run, and do or are about to. */
     List<AllocationHealth> live() {
         return all.stream()
                 .filter(one -> one.allocation().desiredStatus().equals("run")
@@ -228,7 +229,7 @@ record JobState(
                         .toList();
     }
 
-    /** Its placements, its deployment and its allocations, in lines that each begin with a line break. */
+    /** Returns its placements, its deployment and its allocations, in lines that each begin with a line break. */
     String described() {
         List<String> lines = new ArrayList<>(unplaced());
         deployment

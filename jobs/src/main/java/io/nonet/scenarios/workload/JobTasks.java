@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 record JobTasks(RunningJob job) {
     private static final String END_OF_INPUT = "{\"stdin\":{\"close\":true}}";
 
-    /** Those of the current version, oldest first; all tasks if none is named. */
+    /** Returns the logs of the current version, oldest first, and of all tasks if none is named. */
     String logs(Optional<String> task) {
         JobVersion version = JobVersion.current(job.cluster(), job.spec());
         task.ifPresent(

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record JobTimes(JobSpec spec) {
     private static final Duration SHORTEST_DRAIN = Duration.ofMinutes(1);
     private static final Duration LONGEST_DRAIN = Duration.ofMinutes(10);
-    /** Also for services without a check. */
+    /** This time also holds for services without a check. */
     private static final Duration SHORTEST_STABLE_TIME = Duration.ofSeconds(2);
 
     public JobTimes {

@@ -26,7 +26,10 @@ import java.util.function.Predicate;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One wait for a job. It is about the {@link JobVersion} that Nomad has at each look, and ends as soon as it can no longer succeed. */
+/**
+ * One wait for a job to reach a state, such as being healthy. Each poll checks the {@link JobVersion} that Nomad has then, and the wait
+ * fails early once it can no longer succeed.
+ */
 final class JobWait {
     /** {@code DefaultServiceJobReschedulePolicy} in {@code nomad/structs/structs.go} of Nomad 1.6.3. */
     private static final Duration USUAL_RESCHEDULE_DELAY = Duration.ofSeconds(30);
@@ -69,13 +72,13 @@ final class JobWait {
         return this;
     }
 
-    /** For a job that was submitted just now, so that the test had no chance to supply what it lacks. */
+    /** Returns the wait for a job that was submitted just now, so that the test had no chance to supply what it lacks. */
     JobWait ofNewJob() {
         isNewJob = true;
         return this;
     }
 
-    /** For a version that should fail: neither that nor its rollback ends the wait. */
+    /** Returns the wait for a version that should fail: neither that nor its rollback ends the wait. */
     JobWait expectingFailure() {
         expectsFailure = true;
         return this;
@@ -185,7 +188,7 @@ final class JobWait {
                 .findFirst();
     }
 
-    /** Its reason, once it has lasted for long enough. */
+    /** Returns its reason, once it has lasted for long enough. */
     private Optional<String> lasting(Optional<SchedulerStall> found) {
         Timeline timeline = job.cluster().timeline();
         since.keySet().retainAll(found.map(SchedulerStall::setback).stream().toList());

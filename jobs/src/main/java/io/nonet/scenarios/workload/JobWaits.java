@@ -25,19 +25,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The waits of a {@link RunningJob}: what each is for, and its usual limit. */
+/** Defines the waits of a {@link RunningJob}: the condition of each, and its default time limit. */
 record JobWaits(RunningJob job, Limit limitBy) {
     /** Nomad's default {@code progress_deadline}. */
     static final Duration LONG_LIMIT = Duration.ofMinutes(10);
     /** Nomad takes up to half a minute to miss a client, and as long again to reschedule. */
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
-    /** For waits with their usual limits. */
+    /** Creates waits with their usual limits. */
     JobWaits(RunningJob job) {
         this(job, Limit.USUAL);
     }
 
-    /** For waits whose limit the caller has chosen. */
+    /** Creates waits whose limit the caller has chosen. */
     static JobWaits limited(RunningJob job) {
         return new JobWaits(job, Limit.OF_CALLER);
     }

@@ -88,7 +88,7 @@ public record MeshNeeds(Map<String, String> entries, List<Intention> intentions)
                 : Optional.of(result.stderr().strip());
     }
 
-    /** Without the entries' texts, whose headers may be secret. */
+    /** Leaves out the entries' texts, whose headers may be secret. */
     @Override
     public String toString() {
         return "MeshNeeds[entries=" + entries.keySet() + ", intentions=" + intentions + "]";

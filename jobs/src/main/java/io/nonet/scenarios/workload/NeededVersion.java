@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Tells which version of Nomad a job file needs, by {@link JobSetting}. */
 final class NeededVersion {
     private final String file;
-    /** Those of the cluster's Nomad agents. */
+    /** The versions of the cluster's Nomad agents. */
     private final List<String> versions;
 
     /**

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Keeps the user's own agents from refusing what Nonet has made up, which would say nothing about the job. */
+/**
+ * Adapts the placeholder values and dummy tasks that Nonet adds to a job, so that agents with the user's configuration ({@code --like}) do
+ * not refuse them. Such a refusal would say nothing about the job.
+ */
 final class NeutralSubstitutes {
     private NeutralSubstitutes() {}
 

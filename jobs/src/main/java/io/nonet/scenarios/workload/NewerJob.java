@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Says what the default version of Nomad has got of a job that was written for a newer one. */
+/** Tells which parts of a job were changed or left out because the job was written for a newer Nomad than Nonet's default version. */
 final class NewerJob {
     private static final String SINGLE_WRITER = "single-node-single-writer";
 
@@ -98,7 +98,7 @@ final class NewerJob {
                 NewerSetting.at("volume.access_mode").orElseThrow().versions());
     }
 
-    /** Without the templates that call newer functions, and the constraints on a newer version. No stand-in could start with them. */
+    /** Returns the job without the templates that call newer functions, and the constraints on a newer version. No stand-in could start with them. */
     static JobSpec withoutNewerNeeds(JobSpec spec, JobModel job, Consumer<Use> found) {
         JobEditor editor = new JobEditor(spec);
         for (TemplateBlock template : job.templates()) {

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Finds what keeps a job from running on a cluster, whatever its placement. */
+/** Finds the reasons why a job cannot run on a test cluster that have nothing to do with placement, such as missing data or unsupported features. */
 final class Obstacles {
     private Obstacles() {}
 

@@ -17,7 +17,7 @@ final class ParserLimits {
         }
     }
 
-    /** For HCL and JSON. */
+    /** Refuses a text in HCL or JSON that is nested too deeply. */
     static void requireDepth(String file, String text) {
         if (HclLexer.tokens(text, Dialect.HCL2).anyMatch(token -> token.depth() > DEEPEST)) {
             throw new JobFileException(

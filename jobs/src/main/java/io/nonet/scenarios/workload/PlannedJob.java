@@ -97,7 +97,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         return plan(cluster, job, together, KeptData.NONE);
     }
 
-    /** The same for any job, on a cluster that may keep its data. For Nonet's own modules only. */
+    /** Plans any job, on a cluster that may keep its data. For Nonet's own modules only. */
     public static PlannedJob plan(Cluster cluster, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
         if (together.isEmpty()) {
             job.requireArtifactsUsed(List.of(job));

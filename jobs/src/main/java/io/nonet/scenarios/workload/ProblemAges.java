@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** How long problems have lasted, such as outages of services, from repeated looks at them. Safe for use by several threads. */
+/** Measures by repeated polling how long problems have lasted, such as outages of services. Safe for use by several threads. */
 public final class ProblemAges<T> {
     private final Map<T, Long> since = new HashMap<>();
     private final Map<T, Duration> longest = new LinkedHashMap<>();

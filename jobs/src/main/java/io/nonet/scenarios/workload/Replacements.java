@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Changes a job so that it runs what the user has built. For one use. */
+/** Changes a job so that it runs the user's own jar or image in place of the one that its file names. For one use. */
 final class Replacements {
     /** Options may also stand in the source. */
     private static final Pattern KEPT_PARAMETER = Pattern.compile("(?<=[?&])(archive|filename)=[^&#]*");

@@ -69,7 +69,7 @@ public final class RunningJob {
     }
 
     /**
-     * The same as {@link #run(Cluster, JobFile)}, but keeps the cluster's data, as {@code nonet up} does. It fills only volumes that are
+     * Works like {@link #run(Cluster, JobFile)}, but keeps the cluster's data, as {@code nonet up} does. It fills only volumes that are
      * empty, and replaces a key, variable or secret only by a value that differs from the one of the last such call.
      */
     public static RunningJob runKeepingData(Cluster cluster, JobFile file) {
@@ -103,7 +103,7 @@ public final class RunningJob {
         return job;
     }
 
-    /** The same with another limit than ten minutes and the job's {@code healthy_deadline}. It counts from the submission. */
+    /** Works like the overload above, but with another limit than ten minutes and the job's {@code healthy_deadline}. It counts from the submission. */
     public static RunningJob deploy(Cluster cluster, JobFile file, Duration limit) {
         RunningJob job = runLasting(cluster, file);
         JobWaits.limited(job).deployed(limit);
@@ -137,7 +137,8 @@ public final class RunningJob {
     }
 
     /**
-     * The same, and none of them is on this client. A copy there may still run, which the assertion {@code withoutOverlap} finds.
+     * Waits until the job is healthy, and none of its allocations is on this client. A copy there may still run, which the assertion
+     * {@code withoutOverlap} finds.
      *
      * @throws IllegalArgumentException if the job has never had an allocation there
      */
@@ -220,12 +221,12 @@ public final class RunningJob {
         return traffic(TrafficRequest.of("GET", path));
     }
 
-    /** The same with another limit than 50 s for that instance. */
+    /** Works like the overload above, but with another limit than 50 s for that instance. */
     public ServiceTraffic traffic(String path, Duration limit) {
         return traffic(TrafficRequest.of("GET", path), limit);
     }
 
-    /** The same with a method, headers or a check of the answers' bodies. */
+    /** Starts such clients with a method, headers or a check of the answers' bodies. */
     public ServiceTraffic traffic(TrafficRequest request) {
         // Nomad goes by the agents, which may tell the servers later.
         return traffic(request, new JobWaits(this), AgentsView.KNOWN_TO_SERVERS);
@@ -319,7 +320,7 @@ public final class RunningJob {
         return scale(groups.get(0), count);
     }
 
-    /** The same for one of several groups. */
+    /** Changes the count of one of the job's groups. */
     public RunningJob scale(String group, int count) {
         if (current().model.groups().stream().anyMatch(one -> one.name().equals(group) && one.count() == count)) {
             throw new IllegalArgumentException("Group " + group + " of job " + id() + " has the count " + count
@@ -349,12 +350,12 @@ public final class RunningJob {
         return SubmittedJobs.launch(this, meta, payload, "Pass its meta and payload to dispatch().");
     }
 
-    /** The same without a payload. */
+    /** Dispatches the job without a payload. */
     public RunningJob dispatch(Map<String, String> meta) {
         return dispatch(meta, new byte[0]);
     }
 
-    /** The same without meta. */
+    /** Dispatches the job without a payload and without meta. */
     public RunningJob dispatch() {
         return dispatch(Map.of());
     }
@@ -367,12 +368,12 @@ public final class RunningJob {
         return new JobTasks(this).logs(Optional.empty());
     }
 
-    /** The same for the tasks of this name. */
+    /** Returns the logs of the tasks of this name. */
     public String logs(String task) {
         return new JobTasks(this).logs(Optional.of(task));
     }
 
-    /** The same for one task of an allocation of any version. */
+    /** Returns the logs of one task of an allocation of any version. */
     public String logs(Allocation allocation, String task) {
         return new JobTasks(this).logs(allocation, task);
     }
@@ -413,12 +414,12 @@ public final class RunningJob {
         return exec(allocation, tasks.mainTask(allocation, "use exec(allocation, task, command)"), command);
     }
 
-    /** The same inside any task. */
+    /** Runs a command inside any task of an allocation. */
     public ExecResult exec(Allocation allocation, String task, String... command) {
         return exec(allocation, task, Duration.ofMinutes(1), command);
     }
 
-    /** The same with another limit. At the limit it throws an {@link io.nonet.client.ApiUnreachableException}. */
+    /** Works like the overload above, but with another limit. At the limit it throws an {@link io.nonet.client.ApiUnreachableException}. */
     public ExecResult exec(Allocation allocation, String task, Duration limit, String... command) {
         return new JobTasks(this).exec(allocation, task, limit, List.of(command));
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class SharedVariables {
     private SharedVariables() {}
 
-    /** The same files, of which each accepts values for the variables of the others. Nomad still refuses one that no file has. */
+    /** Returns copies of the files, of which each accepts values for the variables of the others. Nomad still refuses one that no file has. */
     public static List<JobFile> declare(List<JobFile> files) {
         if (files.size() == 1) {
             return files;

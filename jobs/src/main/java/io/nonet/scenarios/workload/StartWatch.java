@@ -41,7 +41,7 @@ public final class StartWatch {
     /** Lines of a task's output in a message. */
     private static final int OUTPUT_LINES = 10;
 
-    /** Of a task that writes without line breaks, or has run for long. */
+    /** The most that is read of a task that writes without line breaks, or has run for long. */
     private static final int OUTPUT_BYTES = 4096;
 
     private static final int MOST_CAUSES = 3;
@@ -106,7 +106,7 @@ public final class StartWatch {
     }
 
     /**
-     * The same for what a wait has seen.
+     * Makes the same check on the state that a wait has seen.
      *
      * @param counts whether the setback of a task is one of this wait
      */

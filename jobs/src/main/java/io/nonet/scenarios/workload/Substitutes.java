@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What ran in place of things that jobs name.
+ * Lists what Nonet has replaced in order to run a job, such as dummy tasks and placeholder values, and what was therefore not tested.
  *
  * @param standIns whether stand-ins ran in place of their tasks
  * @param madeUp each thing that Nonet made up or changed, without its value
@@ -23,7 +23,7 @@ public record Substitutes(boolean standIns, List<String> madeUp, List<String> no
         gaps = gaps.stream().distinct().toList();
     }
 
-    /** Those that leave no gap. */
+    /** Creates substitutes that leave no gap in the verdict. */
     public Substitutes(boolean standIns, List<String> madeUp, List<String> notChecked) {
         this(standIns, madeUp, notChecked, List.of());
     }
@@ -36,7 +36,7 @@ public record Substitutes(boolean standIns, List<String> madeUp, List<String> no
                 Stream.concat(gaps.stream(), more.gaps.stream()).toList());
     }
 
-    /** The same with each text changed, such as to hide secrets. */
+    /** Returns a copy with each text changed, such as to hide secrets. */
     Substitutes changing(UnaryOperator<String> change) {
         return new Substitutes(
                 standIns,

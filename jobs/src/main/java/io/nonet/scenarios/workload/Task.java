@@ -72,7 +72,7 @@ public record Task(NomadClient nomad, Allocation allocation, String name, TaskSt
                 .allMatch(Task::exitedGracefully);
     }
 
-    /** For example {@code task server of web.web[0] on nomad-client-1}. */
+    /** Returns a text such as {@code task server of web.web[0] on nomad-client-1}. */
     public String description() {
         return "task " + name + " of " + allocation.name() + " on " + allocation.nodeName();
     }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells that a file is a template and no job yet, and how to render it. */
+/** Recognizes that a supposed job file is a template that must be rendered first, and tells the user how to render it. */
 final class TemplateSigns {
     private static final Pattern LINE_OF_ERROR = Pattern.compile(":(\\d{1,9}),\\d");
 
@@ -56,7 +56,7 @@ final class TemplateSigns {
         return HclOutline.of(file.hcl()).stream().anyMatch(entry -> entry.name().matches("\\.(variables?|locals)"));
     }
 
-    /** The same for a file that Nomad parses, since the gaps are all in its texts. */
+    /** Returns what to tell about a template that Nomad parses, because its placeholders are all inside strings. */
     static Optional<Obstacle> ofParsed(JobFile file, JobSpec spec) {
         JobModel job = JobModel.of(spec);
         // No template of a task belongs in any of these.

@@ -123,7 +123,7 @@ final class VariablePlaceholders {
         };
     }
 
-    /** Those that the file reads of a map. */
+    /** Returns the keys that the file reads of a map. */
     private List<String> keys(String name) {
         List<String> read = Pattern.compile("\\bvar\\." + Pattern.quote(name) + "(?:\\.|\\[\")([\\w-]+)")
                 .matcher(hcl)

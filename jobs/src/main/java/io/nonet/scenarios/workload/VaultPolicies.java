@@ -114,7 +114,7 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
                 .toList());
     }
 
-    /** Those that it names, or else one of the name of its role. */
+    /** Returns the policies that the block names, or else one with the name of its role. */
     private static List<String> policies(VaultBlock block) {
         return (block.policies().isEmpty() ? Stream.of(role(block)) : block.policies().stream())
                 .map(name -> name.toLowerCase(Locale.ROOT))

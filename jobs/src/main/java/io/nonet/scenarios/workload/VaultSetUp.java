@@ -52,7 +52,7 @@ final class VaultSetUp {
     }
 
     /**
-     * Also gives it the policies and roles. Returns what was made up.
+     * Gives Vault the engines, secrets, policies and roles of a job. Returns what was made up.
      *
      * @param fitted the job as it will run
      * @throws JobFileException if a template would wait in vain, or Vault refuses what the user gave

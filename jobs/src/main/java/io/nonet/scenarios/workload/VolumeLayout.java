@@ -20,12 +20,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Which clients have the host volumes of a job, which should have them, and what the user is told about that. */
+/** Works out which Nomad clients have the host volumes of a job and which should have them, and explains that to the user. */
 final class VolumeLayout {
     private final Topology topology;
     private final AdaptedJob job;
     private final JobNeeds needs;
-    /** With the job itself. */
+    /** The jobs that run together, including this one. */
     private final List<AdaptedJob> together;
 
     private final List<JobModel> models;
@@ -53,7 +53,7 @@ final class VolumeLayout {
                 (client, name) -> foldersOf(name).isEmpty() || foldersOf(name).containsKey(client));
     }
 
-    /** The same with what the clients have later. */
+    /** Returns a copy with what the clients have later. */
     VolumeLayout offering(Map<NodeSpec, Map<String, String>> now) {
         return new VolumeLayout(topology, job, together, now);
     }
@@ -105,7 +105,10 @@ final class VolumeLayout {
                         });
     }
 
-    /** The same, unless Nonet has put it on one client for an earlier job, and that does not suit the present ones. */
+    /**
+     * Whether the clients have a volume as the user has asked, unless Nonet has put it on one client for an earlier job, and that does not
+     * suit the present ones.
+     */
     boolean isAsNeeded(String name) {
         return isAsAsked(name) && (homes.containsKey(name) || !mayWiden(name));
     }

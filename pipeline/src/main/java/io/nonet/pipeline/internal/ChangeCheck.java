@@ -15,7 +15,10 @@ import io.nonet.trial.internal.run.TrialOutcome;
 import java.util.List;
 import java.util.Optional;
 
-/** The first step of a rehearsal, which costs no launch: it lists what differs, has the next versions validate the next files, and plans the jobs against these. */
+/**
+ * The first step of {@code nonet rehearse}, which needs no cluster. It lists what differs between the current and the next agent
+ * configuration, has the next versions validate the next files, and plans the jobs against these.
+ */
 final class ChangeCheck {
     private ChangeCheck() {}
 

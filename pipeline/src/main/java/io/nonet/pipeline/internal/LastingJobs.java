@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The first half of the {@link Pipeline}, for jobs that are to keep running on one cluster: read, fit, start. A job that cannot run is left
- * out, and the others go on. For one use.
+ * Parses the jobs of {@code nonet up}, fits the cluster to them and starts them, so that they keep running. That is the first half of the
+ * {@link Pipeline}. A job that cannot run is left out, and the others go on. For one use.
  */
 public final class LastingJobs {
     private final JobCluster fitting;

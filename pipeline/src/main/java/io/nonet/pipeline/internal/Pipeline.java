@@ -52,8 +52,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Takes jobs to their findings, whether they are files on the command line or jobs of {@code nonet.yaml}. Each depth is made of the same
- * steps:
+ * Runs {@code nonet try} from the job files to the findings, whether the files are on the command line or in {@code nonet.yaml}. Each depth
+ * is made of the same steps:
  *
  * <pre>
  * read ─▶ fit ─▶ run ─▶ findings

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Who calls whom in a trial, laid out for SVG: each caller stands to the left of what it calls. */
+/** The graph of the calls between the services of the tested jobs, laid out for SVG. Each caller stands to the left of what it calls. */
 public record DependencyGraph(List<Box> boxes, List<Arrow> arrows) {
     public static final int WIDTH = 170;
     public static final int HEIGHT = 32;

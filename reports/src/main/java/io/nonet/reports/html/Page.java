@@ -57,7 +57,7 @@ public final class Page {
         return missingRows(all.size());
     }
 
-    /** The same for a list of this size. */
+    /** Says how many rows of a list of this size are missing. */
     public static String missingRows(int size) {
         return size > MAX_ROWS ? "and " + (size - MAX_ROWS) + " more in run.json beside this page" : "";
     }

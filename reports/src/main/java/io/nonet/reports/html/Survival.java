@@ -197,7 +197,7 @@ public final class Survival {
                 .toList();
     }
 
-    /** Such as {@code 4 of 812}, or {@code none sent}; a dash if the disturbance had no effect. */
+    /** Returns a text such as {@code 4 of 812}, or {@code none sent}; a dash if the disturbance had no effect. */
     public static String requests(JobTried tried) {
         return tried.requests()
                 .map(all -> tried.failedRequests().orElse(0) + " of " + all)
@@ -211,7 +211,7 @@ public final class Survival {
         return tried.details().flatMap(Details::conditions);
     }
 
-    /** Such as {@code some (crash)}; a dash if no request was sent, and in runs of earlier releases. */
+    /** Returns a text such as {@code some (crash)}; a dash if no request was sent, and in runs of earlier releases. */
     public static String mayFail(JobTried tried) {
         return conditions(tried)
                 .filter(any -> tried.requests().isPresent())
@@ -278,12 +278,12 @@ public final class Survival {
                 .findFirst();
     }
 
-    /** Such as {@code 1.3 s}; a dash if it is not known. */
+    /** Returns a text such as {@code 1.3 s}; a dash if it is not known. */
     public static String seconds(Optional<Duration> time) {
         return time.map(known -> Words.seconds(known.toNanos())).orElse(NONE);
     }
 
-    /** Such as {@code  (web.nomad:6)}, with a space before it; empty if the line is not known. */
+    /** Returns a text such as {@code  (web.nomad:6)}, with a space before it; empty if the line is not known. */
     public static String where(Optional<Location> location) {
         return location.map(known -> " (" + Words.fileName(known.file()) + ":" + known.line() + ")")
                 .orElse("");

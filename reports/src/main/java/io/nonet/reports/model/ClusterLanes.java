@@ -29,7 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Collects the timeline's lanes about the cluster: leaders and members, nodes and agents, deployments, allocations. */
+/**
+ * Collects the rows ({@link Lane}) of a report's timeline that show the cluster: leaders and members, nodes and agents, deployments, and
+ * allocations.
+ */
 final class ClusterLanes {
     private static final int SHORT_ID = 8;
     /** The bars of a node or an agent that started, and did nothing else. */
@@ -80,7 +83,7 @@ final class ClusterLanes {
         return new LaneGroup("Leaders and members", LaneBuilder.build(leadersAndMembers.values(), endNanos), 0);
     }
 
-    /** In the order of the topology: each node's machine, its agents, and its status in Nomad. */
+    /** Returns the lanes of each node's machine, its agents, and its status in Nomad, in the order of the topology. */
     LaneGroup nodes(long endNanos) {
         Map<String, List<LaneBuilder>> byNode = new LinkedHashMap<>();
         nodes.forEach((key, lane) -> byNode.computeIfAbsent(key.split("/", -1)[0], node -> new ArrayList<>())

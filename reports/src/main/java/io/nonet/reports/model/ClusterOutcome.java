@@ -12,12 +12,15 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a kept cluster did after its launch, as far as its record shows. Each format of the report begins with it. All texts are untrusted. */
+/**
+ * Summarizes what happened to a cluster that {@code nonet up} left running, as far as its record shows. Each format of the report begins
+ * with it. All texts are untrusted.
+ */
 public final class ClusterOutcome {
-    /** Of a test's run, which has a verdict instead. */
+    /** The empty outcome of a test's run, which has a verdict instead. */
     public static final ClusterOutcome NONE = new ClusterOutcome(new Observations(List.of()), List.of(), List.of());
 
-    /** Of each kind, so that many of one kind hide none of another. */
+    /** How many events are shown of each kind, so that many of one kind hide none of another. */
     private static final int FIRST_SHOWN = 5;
 
     private static final int LAST_SHOWN = 10;
@@ -49,7 +52,7 @@ public final class ClusterOutcome {
         DEPLOYMENT_SUCCESSFUL,
         COMMAND_FAILED;
 
-        /** Such as {@code no-leader}. */
+        /** Returns a text such as {@code no-leader}. */
         public String word() {
             return Words.of(this).replace('_', '-');
         }
@@ -128,7 +131,7 @@ public final class ClusterOutcome {
             return toNanos;
         }
 
-        /** In sentences, with its times. */
+        /** Describes it in sentences, with its times. */
         public String text() {
             return text;
         }
@@ -164,7 +167,7 @@ public final class ClusterOutcome {
         return !changes.all().isEmpty() || !all.isEmpty() || !gaps.isEmpty();
     }
 
-    /** In the order of time. Of many of one kind it has the first and the last, and {@link #gaps} says so. */
+    /** Returns the events in the order of time. Of many of one kind it has the first and the last, and {@link #gaps} says so. */
     public List<Event> events() {
         return List.copyOf(shown);
     }

@@ -57,7 +57,7 @@ public record FaultReport(
                 fault.id(), fault.kind(), fault.targets(), fault.affected().orElseThrow(), false, Map.of());
     }
 
-    /** Such as {@code consul-0 was cut off from 8 nodes}. */
+    /** Returns a text such as {@code consul-0 was cut off from 8 nodes}. */
     public static String inWords(Fault fault) {
         return fault.affected().isPresent()
                 ? of(fault).effect()
@@ -74,7 +74,7 @@ public record FaultReport(
         };
     }
 
-    /** The same fault after it reached a stage; unchanged if it had reached that stage before. */
+    /** Returns a copy of this fault after it reached a stage; unchanged if it had reached that stage before. */
     FaultReport reached(long nanos, Fault fault) {
         if (stages.containsKey(fault.stage())) {
             return this;
@@ -165,7 +165,7 @@ public record FaultReport(
                 && !proofOfHealing().orElse("").startsWith(Fault.NOT_VERIFIED);
     }
 
-    /** Such as {@code From 6.9 s to 15.7 s consul-0 was cut off from 8 nodes.} */
+    /** Returns a text such as {@code From 6.9 s to 15.7 s consul-0 was cut off from 8 nodes.} */
     String sentence() {
         String begun = Words.seconds(stages.values().iterator().next().nanos());
         String end = at(FaultStage.HEALED).map(Words::seconds).orElse("the end");
@@ -211,7 +211,7 @@ public record FaultReport(
                         .orElse("") + ")";
     }
 
-    /** Such as {@code Consul on consul-0}. */
+    /** Returns a text such as {@code Consul on consul-0}. */
     private String agent() {
         return affected.service()
                 .map(AGENTS::get)

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public record JudgedHistory(HistoryJudged judged, long operations, List<Lane> clients, List<HistoryWindow> windows) {
     private static final List<Verdict> WORST_FIRST = List.of(Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.PASSED);
 
-    /** Of all histories together, as the next two. */
+    /** This limit and the next two hold for all histories together. */
     private static final int MAX_WINDOWS = 3;
 
     private static final int MAX_LANES = 120;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/** How the leaders, members, clients and allocations of a kept cluster have changed, as far as its record knows. */
+/** The recorded changes of leaders, members, clients and allocations in a cluster that {@code nonet up} left running. */
 public final class KeptHistory {
     private static final Set<Class<?>> CHANGES =
             Set.of(LeaderChanged.class, MembersChanged.class, NodeRegistered.class, AllocationChanged.class);
@@ -19,7 +19,7 @@ public final class KeptHistory {
     private KeptHistory() {}
 
     /**
-     * In the order of time, from the end of the launch on.
+     * Returns the changes in the order of time, from the end of the launch on.
      *
      * @throws io.nonet.observe.RunFileException if the run cannot be read
      */

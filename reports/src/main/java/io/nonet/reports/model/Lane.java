@@ -118,7 +118,7 @@ public record Lane(String name, List<Bar> bars, boolean quiet) {
             }
         }
 
-        /** Those that have ended. */
+        /** Returns the bars that have ended. */
         List<Bar> bars() {
             return List.copyOf(bars);
         }

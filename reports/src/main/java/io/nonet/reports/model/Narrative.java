@@ -254,7 +254,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         }
     }
 
-    /** Such as {@code  node-0 was the leader of Consul.}, with a space before it; empty if the fault hit no leader of a kept cluster. */
+    /** Returns a text such as {@code  node-0 was the leader of Consul.}, with a space before it; empty if the fault hit no leader of a kept cluster. */
     private static String leadersHit(RunReport run, FaultReport fault) {
         List<String> nodes = new ArrayList<>(fault.affected().node().stream().toList());
         fault.affected()

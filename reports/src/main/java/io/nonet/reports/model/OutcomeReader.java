@@ -25,7 +25,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds in the record of a kept cluster what the cluster did, and what the record could not see. */
+/**
+ * Derives the {@link ClusterOutcome} from the record of a cluster that {@code nonet up} left running: what the cluster did, and what the
+ * record has missed.
+ */
 final class OutcomeReader {
     private static final Set<Class<?>> CHANGES = Set.of(
             LeaderChanged.class,

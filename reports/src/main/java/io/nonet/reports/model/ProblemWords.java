@@ -34,12 +34,12 @@ public final class ProblemWords {
                 + String.join("\n", lines).indent(2).stripTrailing();
     }
 
-    /** Such as {@code Job web drops requests: it runs out of memory}. */
+    /** Returns a text such as {@code Job web drops requests: it runs out of memory}. */
     public static String title(Problem problem) {
         return "Job " + problem.subject().job() + " " + problem.title();
     }
 
-    /** Its title, and its line in brackets. */
+    /** Returns its title, and its line in brackets. */
     public static String heading(Problem problem, UnaryOperator<String> shown) {
         return title(problem)
                 + problem.location()
@@ -47,7 +47,7 @@ public final class ProblemWords {
                         .orElse("");
     }
 
-    /** Such as {@code Change count in web.nomad:3, group "web": Run two instances.} */
+    /** Returns a text such as {@code Change count in web.nomad:3, group "web": Run two instances.} */
     public static String heading(Advice change, String file) {
         return "Change " + setting(change) + " in " + file
                 + change.location().map(at -> ":" + at.line()).orElse("")
@@ -68,7 +68,7 @@ public final class ProblemWords {
         return change.edit().map(Edit::lines).orElse(change.lines());
     }
 
-    /** Its worst evidence, with the disturbances. */
+    /** Returns its worst evidence, with the disturbances. */
     public static String whatHappened(Problem problem) {
         List<String> all = problem.disturbances();
         if (problem.severity() == Severity.SINGLE_DOWNTIME) {
@@ -95,12 +95,12 @@ public final class ProblemWords {
                 seen.downtime().orElse(Duration.ZERO).toMillis() / 1e3);
     }
 
-    /** Its first cause. */
+    /** Returns its first cause. */
     public static Optional<String> why(Problem problem) {
         return problem.causes().stream().map(Finding::text).findFirst();
     }
 
-    /** Its other causes. If these and its changes leave it unexplained, the notes that may help. */
+    /** Returns the problem's other causes. If these and its changes leave it unexplained, the notes that may help. */
     public static List<String> more(Problem problem) {
         boolean needsNotes = problem.changes().isEmpty()
                 && problem.causes().stream().allMatch(finding -> finding.is("only-instance"));

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The result of a rehearsal in the words that the terminal and the reports share; untrusted text.
+ * The result of {@code nonet rehearse}, which tries out a change of the agents, in the sentences that the terminal and the reports share.
+ * The texts are untrusted.
  *
  * @param reason of the verdict
  * @param otherFindings those that belong to neither round
@@ -59,7 +60,7 @@ public record RehearsalSummary(
                 .flatMap(words -> FAILED_STEP.matcher(words).results().reduce((early, late) -> late));
     }
 
-    /** Such as {@code not safe}, or {@code safe, with stand-ins}. */
+    /** Returns a text such as {@code not safe}, or {@code safe, with stand-ins}. */
     public String result() {
         return word() + (hasStandIns ? ", with stand-ins" : "");
     }
@@ -111,7 +112,7 @@ public record RehearsalSummary(
         return texts;
     }
 
-    /** Those of the change and of the way back, as far as they were taken. */
+    /** Returns the runbooks of the change and of the way back, as far as they were taken. */
     public List<Runbook> runbooks() {
         return Stream.concat(runbook("The change", round(CHANGE)), runbook("The way back", round(WAY_BACK)))
                 .toList();

@@ -31,7 +31,7 @@ public record RequestStats(
         List<Counts> rows,
         Map<String, Counts> operations,
         Map<String, Long> errors) {
-    /** The same without the intervals. */
+    /** Returns a copy without the intervals. */
     RequestStats brief() {
         return new RequestStats(total, intervalNanos, List.of(), rowNanos, List.of(), operations, errors);
     }

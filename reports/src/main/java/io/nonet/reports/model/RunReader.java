@@ -66,7 +66,7 @@ public final class RunReader {
     static final long MAX_BYTES = 2L << 30;
 
     private static final long MIB = 1L << 20;
-    /** Of all lanes together: a page can hold them, and nobody looks at more. */
+    /** The most bars of all lanes together: a page can hold them, and nobody looks at more. */
     private static final int MAX_BARS = 1200;
     /** For checks that did not hold the limit is twice as high, so that the others do not crowd them out; for promises, too. */
     private static final int MAX_RESULTS = 2000;
@@ -394,7 +394,10 @@ public final class RunReader {
                         .toList());
     }
 
-    /** For the run of a test. One of an earlier release has the agents' logs only if it has kept its files. Returns the names of these. */
+    /**
+     * Adds the agents' logs for the run of a test. One of an earlier release has the agents' logs only if it has kept its files. Returns
+     * the names of these.
+     */
     private List<String> addAgents(NodeFiles files) {
         AgentHistory agents = new AgentHistory(files.first());
         agentLogs.forEach(
@@ -416,7 +419,7 @@ public final class RunReader {
         return names;
     }
 
-    /** For a kept cluster. Returns the names of the files. */
+    /** Adds the commands and logs of a cluster that {@code nonet up} left running. Returns the names of the files. */
     private List<String> add(WorkByHand work, NodeFiles files) {
         waiting.forEach(ofLaunch -> add(ofLaunch.seen()));
         log.addCommands(lastNanos, work.commands());

@@ -172,7 +172,7 @@ public record RunReport(
         return Narrative.title(started.name(), started.displayName());
     }
 
-    /** The same report without its largest parts, for lists of many runs. */
+    /** Returns this report without its largest parts, for lists of many runs. */
     public RunReport brief() {
         return new RunReport(
                 started,
@@ -294,7 +294,7 @@ public record RunReport(
             return byHand ? RECORDED : skipped ? "skipped" : verdictWord();
         }
 
-        /** For the formats with a fixed set of verdicts, in which a skipped test is inconclusive. */
+        /** Returns the verdict for the formats with a fixed set of verdicts, in which a skipped test is inconclusive. */
         public String verdictWord() {
             return verdict.map(Words::of).orElse("incomplete");
         }
@@ -400,7 +400,7 @@ public record RunReport(
             return bound.limit() == 0 ? (withinBound() ? 0 : Double.MAX_VALUE) : measured.value() / bound.limit();
         }
 
-        /** The same as text, such as {@code 18 %}. */
+        /** Returns that share as a text, such as {@code 18 %}. */
         public String usedPercent() {
             return bound.limit() == 0 && !withinBound() ? "over" : Math.round(100 * usedShare()) + " %";
         }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a whole trial shows of the claims of its jobs. */
+/** Summarizes what a whole trial ({@code nonet try}) has verified about its jobs: that they answer, keep their data, and do their work. */
 public final class TrialClaims {
     private static final List<String> WORST_FIRST = List.of(Claim.FAILED, Claim.NOT_SHOWN, Claim.SHOWN);
     private static final List<String> IDS = List.of(Claim.ANSWERS, Claim.CONNECTS, Claim.KEEPS_DATA, Claim.DOES_WORK);
@@ -41,7 +41,7 @@ public final class TrialClaims {
         return Optional.empty();
     }
 
-    /** Such as {@code Availability: not verified.} */
+    /** Returns a text such as {@code Availability: not verified.} */
     public static String sentence(Claim claim) {
         String subject =
                 switch (claim.id()) {

@@ -17,14 +17,14 @@ public final class TrialSummary {
 
     private TrialSummary() {}
 
-    /** Such as {@code job web failed 1 of 7 disturbances (drained-client)}, for at least one result. */
+    /** Returns a text such as {@code job web failed 1 of 7 disturbances (drained-client)}, for at least one result. */
     public static String of(List<JobTried> tried) {
         List<JobTried> failed =
                 tried.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
         return ofDisturbances(tried) + singles(failed.isEmpty() ? tried : failed);
     }
 
-    /** The same without how single instances fared. */
+    /** Returns that sentence without how single instances fared. */
     public static String ofDisturbances(List<JobTried> tried) {
         List<JobTried> failed =
                 tried.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();

@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /**
- * A command that has worked on a kept cluster.
+ * A command that the user has run on a cluster that {@code nonet up} left running, with its time and its exit code.
  *
  * @param fromNanos since the run began
  * @param toNanos without an exit code, the time of the last thing that it recorded

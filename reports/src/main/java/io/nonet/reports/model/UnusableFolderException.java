@@ -9,7 +9,7 @@ public final class UnusableFolderException extends RuntimeException implements J
     private static final long serialVersionUID = 1L;
 
     /**
-     * For a problem that did not come from the file system.
+     * Creates the exception for a problem that did not come from the file system.
      *
      * @param remedy what to do, as a sentence
      */
@@ -18,7 +18,7 @@ public final class UnusableFolderException extends RuntimeException implements J
     }
 
     /**
-     * For a failure of the file system.
+     * Creates the exception for a failure of the file system.
      *
      * @param problem what can't be done, and where
      * @param remedy what to do, as a sentence

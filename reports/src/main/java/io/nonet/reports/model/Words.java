@@ -38,7 +38,7 @@ public final class Words {
 
     private Words() {}
 
-    /** Without its folders, which are those of another computer to most readers. */
+    /** Returns a file's name without its folders, which are those of another computer to most readers. */
     public static String fileName(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }

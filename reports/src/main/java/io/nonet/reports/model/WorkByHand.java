@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What happened to a kept cluster after its launch. It comes from many processes, so it is merged by the wall clock. */
+/**
+ * The commands that the user has run on a cluster that {@code nonet up} left running, and what they recorded. Each command is a process of
+ * its own, so their records are merged by the wall clock.
+ */
 final class WorkByHand {
     private final TimedObservation<?> first;
     private final long launchNanos;

@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Describes a test of the track record. Its tag is the bug's name: the project, and the number of its issue or pull request. */
+/**
+ * Describes a test that reproduces a known bug of Consul or Nomad, for {@code nonet bug}. Its tag is the bug's name: the project, and the
+ * number of its issue or pull request.
+ */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Bug {

@@ -2,7 +2,7 @@ package io.nonet.scenarios.bugs;
 
 import io.nonet.junit.Story;
 
-/** The check that tells a bug from its fix has failed. */
+/** Signals that a test has reproduced a known bug: the check that passes only on a fixed version has failed. */
 public final class BugShown extends AssertionError {
     private static final long serialVersionUID = 1L;
 

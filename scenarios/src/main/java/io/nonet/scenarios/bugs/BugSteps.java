@@ -7,8 +7,8 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * Tests of {@code nonet bug}. Each verifies what should be, in its last check, and so fails on a version that has its bug. All before that are
- * premises: without them a run is inconclusive.
+ * The base of the tests of {@code nonet bug}, which reproduce known bugs of Consul and Nomad. The last check of each verifies the correct
+ * behaviour, and so fails on a version that has the bug. All earlier checks are preconditions: if one fails, the run is inconclusive.
  *
  * <p>Maven does not run them, since the names of their classes end in neither {@code Scenario} nor {@code IT}.
  */

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-/** The track record, for callers that have no JUnit to compile against. */
+/** Lists the tests that reproduce known bugs of Consul and Nomad, for callers that have no JUnit to compile against. */
 public final class Bugs {
     private Bugs() {}
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Consul's part of the track record. */
+/** Tests that reproduce known bugs of Consul, for {@code nonet bug}. */
 @NonetTest(fresh = true)
 record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
     @Test

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nomad's part of the track record. */
+/** Tests that reproduce known bugs of Nomad, for {@code nonet bug}. */
 @NonetTest(fresh = true)
 record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     /** A bug that adds something does so within two seconds; the periodic job is due every five. */

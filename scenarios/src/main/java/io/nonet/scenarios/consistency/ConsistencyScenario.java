@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
         summary = "Reads and writes under faults are as consistent as Consul promises.",
         typicalSeconds = 190)
 record ConsistencyScenario(Cluster cluster, Story story, Random random) implements ClusterStory {
-    /** For each mode before, during and after the fault; fewer successful calls would prove nothing. */
+    /** This many calls must succeed in each mode before, during and after the fault, since fewer would prove nothing. */
     private static final long ENOUGH_CALLS = 20;
     /** Longer than an election, and longer than the lease of an old leader, at a Raft multiplier of 1. */
     private static final Duration FAULT_TIME = Duration.ofSeconds(8);

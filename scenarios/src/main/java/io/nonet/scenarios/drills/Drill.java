@@ -32,8 +32,8 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * The load under which a procedure is done: a web job that gets requests, and a client that writes to each system. {@link #finish} says
- * what they suffered.
+ * The background load under which a scenario runs a maintenance procedure: a web job that gets requests, and a client that writes to each
+ * of Consul and Nomad. {@link #finish} reports the failures and outages that they saw.
  */
 final class Drill implements ClusterStory, AutoCloseable {
     private static final int INSTANCES = 3;
@@ -42,7 +42,7 @@ final class Drill implements ClusterStory, AutoCloseable {
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
     private static final int ENOUGH_WRITES = 10;
-    /** For how long something must not work, after the reason for that was seen. It works within seconds without the mistake. */
+    /** How long something must not work, after the reason for that was seen. It works within seconds without the mistake. */
     private static final Duration IN_VAIN = Duration.ofSeconds(15);
 
     final RunningJob web;

@@ -3,7 +3,7 @@ package io.nonet.scenarios.drills;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-/** The tests of drills that make a mistake on purpose. Such a test passes if the damage shows. */
+/** Recognizes the tests of maintenance procedures that make an operator's mistake on purpose. Such a test passes if the damage shows. */
 public final class Mistakes {
     /** JUnit's tag of these tests. */
     public static final String TAG = "mistake";

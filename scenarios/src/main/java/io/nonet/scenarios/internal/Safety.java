@@ -8,7 +8,7 @@ import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
-/** Checks of safety that have to wait, such as that each server gets every write. */
+/** Runs checks of safety properties that hold only after a wait, such as that each server gets every write. */
 public final class Safety {
     private Safety() {}
 

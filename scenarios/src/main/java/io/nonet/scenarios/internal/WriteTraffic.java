@@ -71,7 +71,7 @@ public final class WriteTraffic implements AutoCloseable {
                 .parse(cluster.nomad(node)));
     }
 
-    /** The same, which for Nomad writes copies of this job. */
+    /** Returns a writer that writes copies of this job to Nomad. */
     public static Writer writer(
             Cluster cluster, Agent agent, NodeSpec node, Duration callTimeout, Supplier<JobSpec> original) {
         if (agent == Agent.CONSUL) {
@@ -95,7 +95,7 @@ public final class WriteTraffic implements AutoCloseable {
         this(writers, clients, PAUSE, timeline);
     }
 
-    /** The same with another pause between an answer and the next write. */
+    /** Starts the clients with another pause between an answer and the next write. */
     public WriteTraffic(Map<String, Writer> writers, int clients, Duration pause, Timeline timeline) {
         this.timeline = timeline;
         List<Runnable> loops = new ArrayList<>();
@@ -203,7 +203,7 @@ public final class WriteTraffic implements AutoCloseable {
         return agent == Agent.CONSUL ? keys(cluster.consul().with(Consistency.CONSISTENT)) : jobs(cluster.nomad());
     }
 
-    /** The same as one server has it in its own state. */
+    /** Returns everything that was written, as one server has it in its own state. */
     public static Map<String, String> readAllFrom(Cluster cluster, Agent agent, NodeSpec server) {
         return agent == Agent.CONSUL
                 ? keys(cluster.consul(server).with(Consistency.STALE))

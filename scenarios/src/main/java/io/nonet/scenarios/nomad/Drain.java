@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec) implements ClusterStory {
     /** After the deadline the last tasks are stopped: time for {@code shutdown_delay}, {@code kill_timeout} and status updates. */
     private static final Duration AFTER_DEADLINE = Duration.ofMinutes(1);
-    /** For drains without a deadline, or with an early one. */
+    /** The time allowed for drains without a deadline, or with an early one. */
     private static final Duration SHORTEST_LIMIT = Duration.ofMinutes(2);
 
     /** Starts the drain, and returns once Nomad knows it. */

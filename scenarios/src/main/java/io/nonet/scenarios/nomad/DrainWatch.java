@@ -75,7 +75,10 @@ final class DrainWatch implements ClusterStory {
         during(drain, () -> drains.forEach(Drain::awaitComplete));
     }
 
-    /** The same with checks that begin once Nomad knows the drain. They run beside it, since an operator returns only at its end. */
+    /**
+     * Works like the overload above, but with checks that begin once Nomad knows the drain. They run beside it, since an operator returns
+     * only at its end.
+     */
     private void during(Runnable drain, Runnable meanwhile) {
         Parallel.run(List.of(drain, () -> {
             // Until then Nomad may report an earlier drain as complete.
@@ -128,7 +131,7 @@ final class DrainWatch implements ClusterStory {
                                 .containsOnly("stop")));
     }
 
-    /** The same for a drain that stops them at {@link #SHORT_DEADLINE}, and no earlier. */
+    /** Runs a drain under traffic, and checks that it stops the instances at {@link #SHORT_DEADLINE}, and no earlier. */
     void checkStopsAtDeadline(WorkloadSteps workload, RunningJob web, Runnable drain) {
         checkForcedMove(workload, web, drain, start -> {
             step(

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Whether an instance has been healthy, and only its check has run out of time since. A busy host does that to any instance, which says
- * nothing about how many Nomad takes away at once. One that was stopped refuses its check, or is not listed. Not thread-safe.
+ * Tells whether an instance was healthy and has since only had its health check time out. A busy host does that to any instance, so it says
+ * nothing about how many instances Nomad stops at once. A stopped instance refuses its check, or is not listed. Not thread-safe.
  */
 final class LateChecks implements Predicate<ServiceInstance> {
     private final Set<String> wereHealthy = new HashSet<>();

@@ -75,9 +75,9 @@ record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
     }
 
     /**
-     * From the leader's death, just after a launch, to the next launch. A new leader launches at once what was due before its election:
-     * {@code restorePeriodicDispatcher} in {@code nomad/leader.go} of Nomad 1.6.1. So the interval adds nothing: it is shorter than an
-     * election may take.
+     * Returns the longest time from the leader's death, just after a launch, to the next launch. A new leader launches at once what was due
+     * before its election: {@code restorePeriodicDispatcher} in {@code nomad/leader.go} of Nomad 1.6.1. So the interval adds nothing: it is
+     * shorter than an election may take.
      */
     private static Bound nextLaunchBound(Bound election) {
         return new Bound(election.limit() + 1, "s", election.formula() + " + 1 s to launch what was due meanwhile");

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 /** Steps and checks for new versions of the job {@code web}, which gets requests meanwhile. */
 record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traffic) implements ClusterStory {
     static final int COUNT = 3;
-    /** For three allocations, one after the other, each with a {@code healthy_deadline} of 20 s. */
+    /** The time allowed for three allocations, one after the other, each with a {@code healthy_deadline} of 20 s. */
     private static final Duration UPDATE_TIMEOUT = Duration.ofMinutes(1);
     /** Long enough to see a canary take over without promotion. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(2);
@@ -35,9 +35,9 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
 
     private static final Duration PROGRESS_DEADLINE = Duration.ofSeconds(12);
     /**
-     * From the submission of a version that never gets healthy to its failure. Nomad replaces unhealthy allocations until there was no
-     * progress for {@code progress_deadline}, which counts from the first placement. Evaluations come in batches: {@code
-     * perJobEvalBatchPeriod} in {@code nomad/deploymentwatcher/deployment_watcher.go} of Nomad 1.4.3.
+     * The longest time from the submission of a version that never gets healthy to its failure. Nomad replaces unhealthy allocations until
+     * there was no progress for {@code progress_deadline}, which counts from the first placement. Evaluations come in batches:
+     * {@code perJobEvalBatchPeriod} in {@code nomad/deploymentwatcher/deployment_watcher.go} of Nomad 1.4.3.
      */
     private static final Bound TIME_TO_FAIL =
             new Bound(12 + 1 + 5, "s", "progress_deadline 12 s + evaluation batch 1 s + 5 s for a busy machine");

@@ -41,7 +41,7 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
     /** The count in the job file. */
     private static final int COUNT = 3;
 
-    /** For three allocations, each within its healthy_deadline of 20 s. */
+    /** The time allowed for three allocations, each within its healthy_deadline of 20 s. */
     private static final Duration DEPLOYED_WITHIN = Duration.ofMinutes(1);
 
     @Test

@@ -35,10 +35,10 @@ record Browser(Cluster cluster, RunFolder folder, BrowserContainer container, Re
     /** The driver's name for the log of the browser's console. */
     private static final String CONSOLE_LOG = "browser";
 
-    /** For a page of 1 to 2 MB, on a machine that runs all nodes on two cores. */
+    /** The time allowed for a page of 1 to 2 MB, on a machine that runs all nodes on two cores. */
     private static final Duration LOADS_WITHIN = Duration.ofSeconds(30);
 
-    /** In pixels. Consul's UI renders only the visible rows of a list, so the window has room for all. */
+    /** The height of a row, in pixels. Consul's UI renders only the visible rows of a list, so the window has room for all. */
     private static final int ROW_HEIGHT = 80;
 
     /**

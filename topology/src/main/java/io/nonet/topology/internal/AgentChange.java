@@ -21,7 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What differs between the agents of today and of tomorrow, and what a running cluster gets of that.
+ * A change of the agents' configuration or versions that {@code nonet rehearse} tries out. It compares the current topology with the next
+ * one, and tells which of the differences can be applied to a test cluster.
  *
  * @param from as it was read from the user's files, if it has any
  * @param to the same for the next files, with the next versions
@@ -136,7 +137,7 @@ public record AgentChange(Topology from, Topology to) {
                 .toList();
     }
 
-    /** The same agent in the next files: with the same role, and as far as possible the same files and nodes. */
+    /** Finds the profile of the same agent in the next files: one with the same role, and as far as possible the same files and nodes. */
     private Optional<Profile> counterpart(Profile today) {
         NodeSpec node = today.nodes().get(0);
         Role servers = today.agent().servers();

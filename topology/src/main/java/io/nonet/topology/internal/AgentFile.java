@@ -4,7 +4,7 @@ import io.nonet.topology.Agent;
 import java.util.Set;
 
 /**
- * A file of the user's that configures Consul or Nomad.
+ * One of the user's Consul or Nomad configuration files, parsed into settings.
  *
  * @param path decides which agent gets it, and in which order
  * @param text from which it was read

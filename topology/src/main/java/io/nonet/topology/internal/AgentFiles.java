@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses among the texts of a folder those that an agent would load, and reads them. */
+/** Picks the files in the user's configuration folder ({@code --like}) that a Consul or Nomad agent would load, and parses them. */
 final class AgentFiles {
     static final String FOREIGN = "not an agent's configuration";
 
@@ -34,7 +34,7 @@ final class AgentFiles {
             return AgentFile.folderOf(text.path());
         }
 
-        /** Its folder and those above it. */
+        /** Returns its folder and those above it. */
         Stream<String> folders() {
             return Stream.concat(
                     Stream.iterate(folder(), one -> !one.isEmpty(), one -> one.replaceFirst("[^/]*/$", "")),
@@ -44,7 +44,7 @@ final class AgentFiles {
 
     /** What the files of one folder tell of the others. A file is sure if its keys alone show that it is an agent's. */
     private static final class Neighbours {
-        /** Those of the sure files in and below it. */
+        /** The owners of the sure files in and below it. */
         final Set<Optional<Agent>> owners = new HashSet<>();
 
         boolean hasSureFile;
@@ -58,7 +58,7 @@ final class AgentFiles {
     }
 
     /**
-     * In the order of their paths.
+     * Returns the agents' files among the texts, in the order of their paths.
      *
      * @param root the name of the user's folder, which may tell whose it is
      */

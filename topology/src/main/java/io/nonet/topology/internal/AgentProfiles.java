@@ -16,7 +16,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What a cluster has taken from the user's agent files. It has no secret and no address, so it is stored with a running cluster.
+ * The settings that a test cluster copies from the user's own Consul and Nomad configuration ({@code --like}). There is one profile for
+ * each kind of agent, such as the Nomad servers. Profiles have no secrets and no addresses, so they can be stored with a running cluster.
  *
  * @param folder as the user has named it
  * @param notes what became of each setting; none for a running cluster
@@ -42,7 +43,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
             return FilteredFile.read(hcl);
         }
 
-        /** The same with settings after all others. */
+        /** Returns a copy with settings after all others. */
         Profile with(List<AgentSetting> more) {
             return of(
                     agent,
@@ -113,7 +114,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 .orElse(Map.of());
     }
 
-    /** The same for clients that have changed, and keep the behaviour of their kind. */
+    /** Returns a copy for clients that have changed, but keep the settings of their profile. */
     AgentProfiles with(UnaryOperator<NodeSpec> change) {
         return new AgentProfiles(
                 folder,
@@ -125,7 +126,10 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 withheld);
     }
 
-    /** In the order in which an agent reads them. A node that was not derived gets those of the kinds that have its roles. */
+    /**
+     * Returns the files of an agent on a node, in the order in which an agent reads them. A node that was not derived gets those of the
+     * kinds that have its roles.
+     */
     List<FilteredFile> files(Agent agent, NodeSpec node) {
         String server = agent.servers().label();
         String client = clientOf(agent);
@@ -192,7 +196,10 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 client.capabilities());
     }
 
-    /** The same nodes, in which the clients that were not derived and have no settings become those of each kind in turn. */
+    /**
+     * Returns these nodes, but gives the settings of the user's kinds of clients, in turn, to those clients that were not derived and have
+     * no settings.
+     */
     public List<NodeSpec> adopt(List<NodeSpec> nodes) {
         List<NodeSpec> derived = profiles.stream()
                 .flatMap(profile -> profile.nodes().stream())
@@ -215,7 +222,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 .toList();
     }
 
-    /** The same with one multiplier for both systems. */
+    /** Returns a copy with one multiplier for both systems. */
     public AgentProfiles withRaftMultiplier(int multiplier) {
         List<Profile> changed = profiles.stream()
                 .map(profile -> profile.with(List.of(AgentSetting.of(
@@ -224,7 +231,10 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
         return new AgentProfiles(folder, changed, notes, withheld);
     }
 
-    /** That of a server. The defaults are {@code DefaultRaftMultiplier} of Consul, and that in {@code convertServerConfig} of Nomad. */
+    /**
+     * Returns the Raft multiplier of a server. The defaults are {@code DefaultRaftMultiplier} of Consul, and that in
+     * {@code convertServerConfig} of Nomad.
+     */
     int raftMultiplier(Agent agent, NodeSpec server) {
         return settings(agent, server).positive(multiplierKey(agent)).orElse(agent == Agent.CONSUL ? 5 : 1);
     }

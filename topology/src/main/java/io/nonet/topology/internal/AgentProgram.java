@@ -3,7 +3,10 @@ package io.nonet.topology.internal;
 import java.util.Map;
 import java.util.Optional;
 
-/** Consul or Nomad of one version. It gets a folder with texts by their names, and says nothing if it accepts them. */
+/**
+ * The {@code consul} or {@code nomad} program of one version, used to validate configuration. It is given files by name, and returns no
+ * message if it accepts them.
+ */
 public interface AgentProgram {
     /** By {@code consul validate} or {@code nomad config validate}. */
     Optional<String> refusal(Map<String, String> files);

@@ -34,7 +34,7 @@ public record AgentSetting(List<String> path, Form form, List<String> values, St
         return List.of(key.split("\\.", -1));
     }
 
-    /** Such as {@code ports.http}. Agents ignore the case of keys. */
+    /** Returns a text such as {@code ports.http}. Agents ignore the case of keys. */
     public String key() {
         return String.join(".", path).toLowerCase(Locale.ROOT);
     }

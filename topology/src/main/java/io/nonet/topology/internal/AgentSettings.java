@@ -11,7 +11,7 @@ public record AgentSettings(List<AgentSetting> all) {
         all = List.copyOf(all);
     }
 
-    /** Those of a file without the blocks that have keys. */
+    /** Returns the settings of a file without the blocks that contain keys. */
     public static List<AgentSetting> innermost(List<AgentSetting> file) {
         return IntStream.range(0, file.size())
                 .filter(i -> file.get(i).form() != AgentSetting.Form.BLOCK

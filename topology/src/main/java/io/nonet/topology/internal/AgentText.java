@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A text that may configure an agent, with its templates filled in and a {@link MissingValue} for each missing value.
+ * The text of a file that may configure a Consul or Nomad agent, after its Ansible, Terraform or shell template was rendered. A
+ * {@link MissingValue} marks each place where the template lacked a value.
  *
  * @param file the user's file that has it, perhaps as a heredoc
  * @param path where it lies below the user's folder; where a machine gets it, if it is installed
@@ -74,7 +75,7 @@ public record AgentText(String file, String path, String kind, Use use, List<Lin
                     Stream.concat(conditions.stream(), more.stream()).collect(Collectors.toSet()));
         }
 
-        /** Without the text, which may have a secret. */
+        /** Leaves out the text, which may have a secret. */
         @Override
         public String toString() {
             return "line " + number;

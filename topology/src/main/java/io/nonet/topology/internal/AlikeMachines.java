@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses a few of many machines, which stand for all that are like them. */
+/**
+ * Reduces the many machines of the user's configuration ({@code --like}) to a few. Each of these represents all machines that are
+ * configured alike.
+ */
 final class AlikeMachines {
     /** Up to this number, machines with files of their own are all launched. */
     static final int FEW = 10;

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The values of {@code allow}: host names, IPv4 addresses and networks, or {@link #ALL}. */
+/**
+ * Checks the list {@code allow} of a topology, which names the outside hosts that tasks may reach. An entry is a host name, an IPv4
+ * address, a network, or {@link #ALL}.
+ */
 public final class AllowList {
     public static final String ALL = "all";
 
@@ -49,7 +52,7 @@ public final class AllowList {
                 .toList();
     }
 
-    /** Those of the wanted values that a cluster was not launched with. */
+    /** Returns the wanted values that a cluster was not launched with. */
     public static List<String> lacking(List<String> wanted, List<String> allowed) {
         return wanted.stream()
                 .filter(host -> !allowed.contains(host) && !allowed.contains(ALL))

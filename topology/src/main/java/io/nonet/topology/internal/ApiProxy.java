@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Nonet's own access to an agent that follows the user's files. An HAProxy on the node takes Nonet's calls with mutual TLS, as ever, and passes
- * them on to the port that the agent has, with or without TLS. Nothing but the other nodes reaches the agent past it.
+ * Keeps an agent's API reachable for Nonet while {@code nonet rehearse} runs that agent with the user's own ports and TLS settings. An
+ * HAProxy on the node accepts Nonet's usual mutual TLS, and forwards to the agent's actual port, with or without TLS. Only the other nodes
+ * reach the agent directly.
  */
 public final class ApiProxy {
     /** Nonet's calls come from here, so they use up no limit of another caller, and the logs tell them apart. */

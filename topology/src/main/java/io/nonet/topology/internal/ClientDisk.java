@@ -4,7 +4,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 
-/** A file system for a client's allocations, in a sparse file, so that it can be full while the host's is not. */
+/** A separate file system for a Nomad client's allocations. It lives in a sparse file, so a fault can fill it without filling the host's disk. */
 public final class ClientDisk implements Component {
     public static final String FOLDER = "/var/lib/nomad/alloc";
 

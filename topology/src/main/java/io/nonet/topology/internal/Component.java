@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Something that a node runs, with all that it needs there: files, names in the certificate, links, rights and tokens. To add one, write a
- * class and add it to {@link Components}.
+ * A program or feature that a node runs, such as a Consul server or a Docker engine. It declares all that it needs on the node: files,
+ * names in the certificate, connections to other nodes, Linux capabilities and ACL tokens. To add one, write a class and add it to
+ * {@link Components}.
  */
 public interface Component {
-    /** Its name in a group's {@code runs}, such as {@code nomad-client}. */
+    /** Returns its name in a group's {@code runs}, such as {@code nomad-client}. */
     String name();
 
     /** Whether a node runs it. A component that is not among the {@link ComponentNames} overrides this with a rule of its own. */
@@ -48,7 +49,7 @@ public interface Component {
         return List.of();
     }
 
-    /** With ACLs, the Consul tokens that it needs, by name, each with its rules. Components that name the same token share it. */
+    /** Returns the Consul tokens that it needs in a cluster with ACLs, by name, each with its rules. Components that name the same token share it. */
     default Map<String, List<String>> consulTokens(Topology topology, NodeSpec node) {
         return Map.of();
     }

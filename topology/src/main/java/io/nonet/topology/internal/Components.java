@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** All components, and what follows from them for a node or a cluster. */
+/** Lists every {@link Component} that a node can run, and adds up what those of a node or cluster need. */
 public final class Components {
     /** The order is that of a node's links, whose listen ports running clusters depend on. So add new components at the end. */
     private static final List<Component> ALL = List.of(

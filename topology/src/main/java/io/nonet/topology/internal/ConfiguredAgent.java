@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One agent of the user's, with all files that it reads.
+ * One Consul or Nomad agent of the user's own cluster ({@code --like}), with all configuration files that it reads.
  *
  * @param origin the file that gives it its role, or its folder; empty for a stock agent that is assumed
  */
@@ -202,7 +202,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
                 .toList();
     }
 
-    /** Its folder without the parts that are only one agent's. Two agents with the same one may share a machine. */
+    /** Returns its folder without the parts that are only one agent's. Two agents with the same one may share a machine. */
     String machine() {
         return Stream.of(origin.replaceFirst("[^/]*$", "").split("/", -1))
                 .filter(name -> !FILLERS.containsAll(AgentSetting.parts(name)))

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What Nomad's agents need for Consul's service mesh: gRPC for Envoy on clients, and rights on servers. */
+/** Configures a node for Consul's service mesh: gRPC for Envoy on Nomad clients, and ACL rights on Nomad servers. */
 final class Connect implements Component {
 
     @Override

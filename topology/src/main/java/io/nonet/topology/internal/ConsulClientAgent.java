@@ -4,7 +4,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.List;
 
-/** Consul's agent in client mode. */
+/** Configures a node's Consul agent in client mode. */
 final class ConsulClientAgent extends ConsulComponent {
     @Override
     public String name() {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What Consul's agent needs in either mode. */
+/** The configuration that Consul agents in server mode and in client mode share. */
 public abstract class ConsulComponent implements Component {
     /** The gRPC ports that a Consul agent opens for Connect, without and with TLS. */
     static final int GRPC = 8502;

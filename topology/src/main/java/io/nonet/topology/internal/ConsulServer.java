@@ -8,7 +8,7 @@ import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Consul's agent in server mode. */
+/** Configures a node's Consul agent in server mode. */
 final class ConsulServer extends ConsulComponent {
     @Override
     public String name() {

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Derives what a Nomad client of the user's offers tasks. */
+/**
+ * Reads the configuration of one of the user's Nomad clients ({@code --like}), and derives the {@link ClientSettings} of the test node that
+ * imitates it.
+ */
 final class DerivedClient {
     /** Paths that mean the same on every machine. */
     private static final Pattern OF_EVERY_MACHINE =
@@ -103,7 +106,7 @@ final class DerivedClient {
                 .toList();
     }
 
-    /** The same without what the whole cluster has, so that the topology's keys can override that. */
+    /** Returns a client's settings without those that the whole cluster has, so that the topology's keys can override them. */
     static ClientSettings without(ClientSettings client, String datacenter, Set<Driver> drivers) {
         return new ClientSettings(
                 client.datacenter().filter(name -> !name.equals(datacenter)),

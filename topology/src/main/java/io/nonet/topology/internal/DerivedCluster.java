@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The cluster that a folder of agent files describes. */
+/** The nodes and settings of a test cluster, as derived from a folder with the user's Consul and Nomad configuration ({@code --like}). */
 public record DerivedCluster(
         List<NodeSpec> nodes,
         String datacenter,

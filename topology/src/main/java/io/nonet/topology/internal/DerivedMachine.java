@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One machine of the user's cluster, with the agents that it runs. */
+/** One machine of the user's own cluster ({@code --like}), with its Consul agent and its Nomad agent. Either may be absent. */
 record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent> nomad) {
     private static final int USUAL_COUNT = 3;
 

@@ -5,7 +5,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 
-/** A client's own Docker engine, for Nomad's driver {@code docker}. */
+/** Configures the Docker engine that runs inside a Nomad client, for Nomad's {@code docker} driver. */
 final class DockerEngine implements Component {
     /**
      * Docker before 23 asks for every capability that Linux knows, and fails on a host that withholds one. This script stands in front of runc,

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds folders that each hold a cluster of their own, such as {@code prod} beside {@code staging}. */
+/**
+ * Detects that the user's configuration folder ({@code --like}) describes several clusters, such as {@code prod} beside {@code staging},
+ * and refuses it.
+ */
 final class Environments {
     private static final String USUAL =
             "(?i)(.*[^a-z])?(prod(uction)?|stag(e|ing)|dev(el(opment)?)?|test(ing)?|qa|uat|local|vagrant|aws|azure|gcp|digitalocean|hetzner)([^a-z].*)?";

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells whether a file is Consul's, Nomad's or another program's: by its content, and only then by its name. */
+/** Decides whether a configuration file belongs to Consul, to Nomad or to another program. It goes by the content first, and then by the name. */
 final class FileOwner {
     /** What begins a job, a policy, a configuration entry, or a file of Vault, Packer, Terraform, the autoscaler or consul-template. */
     private static final Pattern FOREIGN = Pattern.compile(

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * One of the user's files with only the settings that may reach a node.
+ * One of the user's agent configuration files, reduced to the settings that are safe to copy to a test node.
  *
  * @param name as the user knows it, or {@link #NONETS}
  */

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Collects what there is to say about a folder of agent files, so that one message has all of its problems. Not thread-safe. */
+/**
+ * Collects the errors, assumptions and missing values that turn up while the user's configuration folder ({@code --like}) is read, so that
+ * one message can list them all. Not thread-safe.
+ */
 public final class FolderMessages {
     /** What an error expects if all that is wrong is that an agent would refuse a file. */
     public static final String VALID_FILES = "files that the agents accept";

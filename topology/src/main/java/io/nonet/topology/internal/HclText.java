@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Cuts HCL into pieces, which stay text. It reads any text; of a wrong one it finds what it can. */
+/** Splits HCL into blocks, attributes and arguments without evaluating them. It accepts any text, and returns what it can find in an invalid one. */
 public final class HclText {
     private HclText() {}
 

@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps those settings of the user's that may reach a node: the table must have the key, and the value must be of its type. */
+/**
+ * Filters the user's agent configuration ({@code --like}) down to the "honoured" settings, which are copied to the test nodes. A setting is
+ * kept if {@link SettingTable} allows its key, and its value has the type that the table expects.
+ */
 final class HonouredSettings {
     /** Older keys that an agent ignores or refuses beside the newer ones that Nonet sets. */
     private static final Map<String, String> RENAMED = Map.ofEntries(

@@ -11,13 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Has an agent's own program say whether it would start with the honoured settings, as a node gets them. */
+/**
+ * Asks the real {@code consul} or {@code nomad} program whether it would start with the settings that a test node copies from the user's
+ * configuration ({@code --like}).
+ */
 public final class KeyCheck {
     private final Topology topology;
     private final Agent agent;
     private final AgentProgram program;
 
-    /** For a topology that is like the user's cluster. */
+    /** Creates a check for a topology that is like the user's cluster. */
     public KeyCheck(Topology topology, Agent agent, AgentProgram program) {
         this.topology = topology;
         this.agent = agent;

@@ -23,7 +23,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells what a cluster has taken from the user's agent files. It has the values of honoured settings, and no others. */
+/**
+ * Describes for the user what a test cluster has copied from their agent configuration ({@code --like}). It prints values only for the
+ * copied ("honoured") settings, since the others may be secret.
+ */
 public final class LikeSummary {
 
     private LikeSummary() {}
@@ -116,7 +119,7 @@ public final class LikeSummary {
     }
 
     /**
-     * For a version that the user has chosen.
+     * Throws if a copied setting does not exist in the version that the user has chosen.
      *
      * @throws TopologyException if the files have a key that it lacks
      */

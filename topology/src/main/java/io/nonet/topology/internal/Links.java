@@ -13,7 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The node's Toxiproxy, and the packet filter rules that send the agents' connections through it.
+ * A link is the TCP traffic from one node to a port of another, which passes a Toxiproxy so that faults can cut or delay it. The node's
+ * Toxiproxy, and the packet filter rules that send the agents' connections through it.
  *
  * <p>The filter takes everything for the host that reaches the node's address from the cluster's network, and from
  * none of its nodes. That includes helper containers.
@@ -58,7 +59,7 @@ public final class Links implements Component {
         return true;
     }
 
-    /** For the packet filter, and to make an agent's disk fail where Yama restricts tracing. */
+    /** The capabilities are for the packet filter, and to make an agent's disk fail where Yama restricts tracing. */
     @Override
     public List<String> capabilities(NodeSpec node) {
         return List.of("NET_ADMIN", "SYS_PTRACE");

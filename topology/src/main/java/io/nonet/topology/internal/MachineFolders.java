@@ -12,11 +12,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Gives files the paths that they would have in a copy of each machine's {@code consul.d} and {@code nomad.d}, as far as that is known. */
+/**
+ * Works out which machine each of the user's configuration files belongs to, and gives it the path that it would have in that machine's
+ * {@code consul.d} or {@code nomad.d}.
+ */
 final class MachineFolders {
     private MachineFolders() {}
 
-    /** In the order of their new paths. */
+    /** Returns the files in the order of their new paths. */
     static List<AgentFile> arrange(List<AgentFile> files, FolderMessages remarks) {
         List<AgentFile> found = new ArrayList<>(ofFewMachines(
                 files.stream().filter(file -> file.use() == Use.FOUND).toList(), remarks));

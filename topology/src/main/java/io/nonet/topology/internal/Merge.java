@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Foretells how an agent merges its files: {@code Merge} in {@code command/agent/config.go} of Nomad 1.6.3, and in {@code
- * agent/config/merge.go} of Consul. The agent does it itself, and {@link ReportedSettings} compares the results.
+ * Predicts how an agent merges its configuration files. It follows {@code Merge} in {@code command/agent/config.go} of Nomad 1.6.3, and in
+ * {@code agent/config/merge.go} of Consul. The agent does it itself, and {@link ReportedSettings} compares the results.
  */
 final class Merge {
     /** In Nomad, a later {@code false} does not undo these. */

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Stands in a text for a value that a template lacks. It is a word to {@link HclLexer}, so the text can be read around it. Its name is that
- * of the variable, and empty if no variable would fill it.
+ * Writes and recognizes the placeholder that stands in a rendered template where a variable had no value. {@link HclLexer} reads a
+ * placeholder as one word, so the text around it can still be parsed. It carries the name of the variable, or an empty name if no variable
+ * would fill it.
  */
 public final class MissingValue {
     private static final String MARK = "\u01C2";
@@ -24,12 +25,12 @@ public final class MissingValue {
         return names.isEmpty() ? of("") : names.stream().map(MissingValue::of).collect(Collectors.joining());
     }
 
-    /** For a variable that is set nowhere, so that a template's default holds. */
+    /** Returns the placeholder for a variable that is set nowhere, so that a template's default holds. */
     public static String undefined(String name) {
         return MARK + "\u01C3" + of(name).substring(1);
     }
 
-    /** For a value that may also turn out to be undefined, such as a fact. */
+    /** Returns the placeholder for a value that may also turn out to be undefined, such as a fact. */
     public static String doubtful(String name) {
         return MARK + "\u01C1" + of(name).substring(1);
     }

@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides what becomes of each setting that has a {@link MissingValue}, or that may or may not be there. It does not matter in what Nonet replaces.
- * What only sizes or names the cluster gets its default, and for all else the user is asked.
+ * Decides what happens to a setting of the user's agent configuration whose template lacked a value, or whose condition is unknown. If
+ * Nonet replaces the setting anyway, it is kept. If it only sizes or names the cluster, it gets its default. Otherwise the user is asked
+ * for the value.
  */
 record MissingValueResolver(Agent agent, AgentText text, FolderMessages remarks) {
     /** @param settings with the lines of the text */
@@ -51,7 +52,7 @@ record MissingValueResolver(Agent agent, AgentText text, FolderMessages remarks)
         return new AgentFile(text.path(), agent, new AgentSettings(kept), text, open);
     }
 
-    /** Also those of a list's further lines. */
+    /** Returns the unknown conditions on which a setting depends, including those of a list's further lines. */
     private Set<String> conditions(AgentSetting setting) {
         Set<String> conditions = new TreeSet<>(text.line(setting.line()).conditions());
         for (int line = setting.line();

@@ -56,7 +56,7 @@ public final class NodeFiles {
 
     /** The content of a file, with its permission bits. */
     public record Text(String content, int mode) {
-        /** Without the content, which may be a secret. */
+        /** Leaves out the content, which may be a secret. */
         @Override
         public String toString() {
             return "Text[%d characters]".formatted(content.length());

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Nomad's agent in client mode, which runs tasks. */
+/** Configures a node's Nomad agent in client mode, which runs tasks. */
 final class NomadClientAgent extends NomadComponent {
     /** If it exists, the agent's script waits until Consul knows that token. */
     static final String TOKEN_HEADER = "/etc/nonet/consul-token-header";

@@ -7,7 +7,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
 import java.util.Optional;
 
-/** What Nomad's agent needs in either mode. One agent may have both. */
+/** The configuration that Nomad agents in server mode and in client mode share. One agent may run in both modes. */
 abstract class NomadComponent implements Component {
     @Override
     public String service() {

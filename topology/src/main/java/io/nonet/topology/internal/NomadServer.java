@@ -11,7 +11,7 @@ import io.nonet.topology.internal.Component.Peers;
 import java.util.List;
 import java.util.Map;
 
-/** Nomad's agent in server mode. */
+/** Configures a node's Nomad agent in server mode. */
 final class NomadServer extends NomadComponent {
     @Override
     public String name() {

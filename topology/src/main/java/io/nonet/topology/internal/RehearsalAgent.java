@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The user's own files of one agent in a rehearsal, and which of the site's settings the agent follows there.
+ * The user's own configuration files of one agent during {@code nonet rehearse}. It also tells which site-specific settings, such as ports
+ * and ACLs, take effect on the test node.
  *
  * @param stated all settings of these texts
  * @param today those of the same agent before the change
@@ -99,7 +100,7 @@ record RehearsalAgent(
                 .replaceFirst("/+$", "");
     }
 
-    /** In Consul. Today's is that of the node, whatever the files say. */
+    /** Returns the node's name in Consul. Today's is that of the node, whatever the files say. */
     String name(NodeSpec node) {
         return stated.text("node_name").equals(today.text("node_name")) ? node.name() : ConsulNames.renamed(node);
     }
@@ -122,12 +123,12 @@ record RehearsalAgent(
                 .orElse(byDefault);
     }
 
-    /** That of an address, if it has one. */
+    /** Returns the port of an address, if it has one. */
     static Optional<String> portOf(String address) {
         return PORT.matcher(address).results().findFirst().map(found -> found.group(1));
     }
 
-    /** Without the texts, which have secrets. */
+    /** Leaves out the texts, which have secrets. */
     @Override
     public String toString() {
         return "RehearsalAgent";

@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Decides which systems of a rehearsal follow the user's files, and which texts each node gets. A system does not if its agents get from elsewhere
- * what they need to find each other.
+ * Decides for {@code nonet rehearse} whether Consul's and Nomad's agents run with the user's own files, and which files each node gets.
+ * They keep Nonet's files if the user's agents get from elsewhere what they need to find each other.
  */
 final class RehearsalAgents {
     private final Topology from;

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The files of all nodes in a rehearsal, before the change or after it. A system that follows the user's files has their text, and only the
- * ACLs, encryption and ports that they give it. Any other is as Nonet has launched it.
+ * Renders the configuration files of all nodes, for a launch or for one side of a rehearsal ({@code nonet rehearse}, which tries out a
+ * change of the agents). In a rehearsal, Consul or Nomad may run with the text of the user's files, and then has only the ACLs, encryption
+ * and ports that these set. Otherwise it has the files with which Nonet launches it.
  */
 public final class RehearsalFiles {
     private final Topology topology;
@@ -27,7 +28,7 @@ public final class RehearsalFiles {
     private final List<String> newKeys;
 
     /**
-     * For these nodes and versions.
+     * Creates the files for these nodes and versions.
      *
      * @param agents by their {@link WithheldSettings#nameOf names}
      * @param newKeys the gossip keys that no agent has today
@@ -39,7 +40,7 @@ public final class RehearsalFiles {
         this.newKeys = newKeys;
     }
 
-    /** Those with which Nonet launches a cluster. */
+    /** Returns the files with which Nonet launches a cluster. */
     public static RehearsalFiles asLaunched(Topology topology) {
         return new RehearsalFiles(topology, Map.of(), new StandInTokens(topology, List.of()), List.of());
     }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives an agent of a rehearsal the user's text, and takes from Nonet's own file what only that text may decide. The site's values are
- * replaced in place. Spaces take the place of what Nonet sets itself, such as addresses, and of what must not run here, such as watches.
+ * Writes the user's own configuration files onto one node for {@code nonet rehearse}, and removes from Nonet's file the settings that only
+ * those may decide. Site-specific values are replaced in place. Settings that Nonet makes itself, such as addresses, and those that must
+ * not run here, such as watches, are blanked out.
  */
 record RehearsalNode(RehearsalFiles all, RehearsalAgent written, NodeFiles files) {
     /** Has only the authority's certificate. {@link ApiProxy} makes it. */
@@ -104,7 +105,7 @@ record RehearsalNode(RehearsalFiles all, RehearsalAgent written, NodeFiles files
         }
     }
 
-    /** For a key with a value, or for a block. */
+    /** Whether a setting stays in the file. It may be a key with a value, or a block. */
     private boolean keeps(AgentSetting setting) {
         if (written.follows(setting.key())) {
             // Only a text gets a stand-in.

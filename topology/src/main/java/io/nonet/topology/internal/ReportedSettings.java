@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Compares what Nonet expects of an agent's files with what the agent says that it runs with. */
+/** Compares the settings that Nonet expects an agent to have with those that the running agent reports. */
 public final class ReportedSettings {
     /** Patterns of keys, each before its name in the report. Dots, underscores and case do not count there. */
     private static final List<String> OF_CONSUL = List.of(

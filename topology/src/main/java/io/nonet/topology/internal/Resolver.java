@@ -77,7 +77,10 @@ final class Resolver implements Component {
                                 .collect(Collectors.joining(" "))));
     }
 
-    /** Those of Consul, also in the user's files. No name in them is asked for outside, where it could lead to the real cluster. */
+    /**
+     * Returns Consul's DNS domains, including those that the user's files set. No name in them is asked for outside, where it could lead to
+     * the real cluster.
+     */
     static List<String> domains(Topology topology) {
         Stream<AgentSetting> ofProfiles = TopologyParts.of(topology).like().stream()
                 .flatMap(like -> like.profiles().stream())

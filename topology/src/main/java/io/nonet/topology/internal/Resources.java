@@ -16,7 +16,7 @@ public final class Resources {
         return new String(bytes(beside, name), UTF_8);
     }
 
-    /** The same for a file that is not text. */
+    /** Returns the content of a file that is not text. */
     public static byte[] bytes(Class<?> beside, String name) {
         try (InputStream file = beside.getResourceAsStream(name)) {
             return requireNonNull(file, name).readAllBytes();

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists the settings in which the next files of one kind of agent differ from today's, and tells of each whether a rehearsal makes it. */
+/**
+ * Lists the settings in which an agent's next configuration differs from its current one, and tells for each whether {@code nonet rehearse}
+ * can apply it.
+ */
 record SettingChanges(AgentChange change, RehearsalAgents written) {
     List<Difference> between(Profile today, Profile next) {
         Topology from = change.from();

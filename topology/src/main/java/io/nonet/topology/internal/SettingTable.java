@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Says how Nonet treats each setting of an agent. {@code agent-settings.tsv} has the rows. A setting without a row reaches no node. */
+/**
+ * Says how Nonet treats each setting in the user's agent configuration ({@code --like}): for example, whether it copies the setting to the
+ * test nodes or replaces it with its own. {@code agent-settings.tsv} has the rows. A setting without a row reaches no node.
+ */
 public final class SettingTable {
     private static final String BETWEEN = "\0";
 

@@ -4,7 +4,7 @@ import io.nonet.topology.internal.AgentChange.Difference;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a change of one of the site's settings that an agent follows, without a value of the site's. */
+/** Describes a change of a setting that is specific to the user's site, such as a path, an address or a token, without printing its value. */
 final class SiteChange {
     private SiteChange() {}
 

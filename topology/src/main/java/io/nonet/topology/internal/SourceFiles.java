@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of the user's folder, from which those of the agents were made.
+ * The raw files of the user's configuration folder ({@code --like}), and which of them went into the agents' configuration.
  *
  * @param texts by their paths
  * @param used those whose text is in an agent's file

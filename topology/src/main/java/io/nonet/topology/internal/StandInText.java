@@ -14,20 +14,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A file of the user's for an agent's own parser. The values of the site and the words of comments are replaced in place, and all else stays
- * on its line as it was written. It lacks the settings that a template leaves open.
+ * A copy of one of the user's configuration files that is safe to give to a real agent. Site-specific values, such as addresses and
+ * secrets, and the words of comments are replaced by substitutes. Everything else stays on its line as it was written. Settings for which a
+ * template lacked values are left out.
  *
  * @param name for the agent, which tells JSON from HCL by it
  */
 record StandInText(AgentText source, String name, String text) {
-    /** With all settings, for a program that only judges it. */
+    /** Makes a copy with all settings, for a program that only judges it. */
     static StandInText of(Agent agent, int number, AgentText source, StandInValues values) {
         StandInText whole = new StandInText(source, "file-%03d.%s".formatted(number, ending(source)), source.text());
         return whole.without(member -> whole.isOpen(agent, member)).replacing(values::of);
     }
 
     /**
-     * For an agent that runs with it.
+     * Makes a copy for an agent that runs with it.
      *
      * @param isKept gets each value, and each block. Any other block stays only for what is kept in it
      * @param values gets each text that is kept
@@ -50,7 +51,7 @@ record StandInText(AgentText source, String name, String text) {
                 .replacing(values);
     }
 
-    /** The same with other values, and without the words of its comments. */
+    /** Returns a copy with other values, and without the words of its comments. */
     private StandInText replacing(Function<AgentSetting, Optional<String>> values) {
         StringBuilder replaced = new StringBuilder(HclLexer.tokens(text, dialect())
                 .map(token -> token.isComment() ? token.text().replaceAll("[^\\n#/*]", "x") : token.text())
@@ -71,7 +72,7 @@ record StandInText(AgentText source, String name, String text) {
         return new StandInText(source, name, replaced.toString());
     }
 
-    /** Of its name, without the dot. */
+    /** Returns the extension of its name, without the dot. */
     String ending() {
         return ending(source);
     }
@@ -113,7 +114,7 @@ record StandInText(AgentText source, String name, String text) {
                 .toList();
     }
 
-    /** The same with spaces in place of some members and their commas. */
+    /** Returns a copy with spaces in place of some members and their commas. */
     StandInText without(Predicate<Piece> isLeftOut) {
         StringBuilder rest = new StringBuilder(text);
         for (Piece member : members().stream().filter(isLeftOut).toList()) {
@@ -133,7 +134,7 @@ record StandInText(AgentText source, String name, String text) {
         return new StandInText(source, name, rest.toString());
     }
 
-    /** In the user's file, for a line of this text. */
+    /** Returns the place in the user's file that a line of this text comes from. */
     String place(int line) {
         return source.file() + ":" + source.line(Math.max(1, line)).number();
     }

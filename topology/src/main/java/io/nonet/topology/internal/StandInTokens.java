@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The Consul tokens that stand for those in the user's files, before and after a change. Equal tokens get the same one, which has the rights
- * that the vendor recommends for all its uses.
+ * The Consul ACL tokens that replace those in the user's configuration during {@code nonet rehearse}. Equal tokens get the same substitute,
+ * which has the rights that HashiCorp recommends for all its uses.
  */
 final class StandInTokens {
     private static final String OF_MANAGEMENT = ".*(management|master).*";

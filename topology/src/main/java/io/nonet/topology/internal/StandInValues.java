@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces each value of the user's site by one of its kind: a path by a path, a key by a key of that size, an address by one that leads
- * nowhere. Equal values stay equal, and different ones different. Not thread-safe.
+ * Replaces each site-specific value in the user's configuration by a harmless one of the same kind: a path by a path, a key by a key of
+ * that size, an address by one that leads nowhere. Equal values stay equal, and different ones different. Not thread-safe.
  */
 final class StandInValues {
     /** The stand-ins for words and paths have it. */
@@ -41,7 +41,7 @@ final class StandInValues {
         this.agent = agent;
     }
 
-    /** For a setting with one text. Empty if that is not the site's. */
+    /** Returns the substitute for a setting with one text. Empty if that is not the site's. */
     Optional<String> of(AgentSetting setting) {
         String value = setting.text();
         String key = setting.key();

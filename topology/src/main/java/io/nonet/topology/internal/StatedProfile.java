@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The behaviour of an agent on some nodes, as a topology file states it in place of the folder from which it was derived.
+ * The agent settings of some nodes, written out in a topology file. They take the place of the user's configuration folder ({@code --like})
+ * from which they were once copied.
  *
  * @param settings in HCL
  */
@@ -36,7 +37,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
         }
     }
 
-    /** Those of all agents; none if the topology is not like a user's cluster. */
+    /** Returns the profiles of all agents, or none if the topology does not copy a user's cluster. */
     public static List<StatedProfile> of(Topology topology) {
         List<StatedProfile> stated = new ArrayList<>();
         TopologyParts.of(topology).like().ifPresent(like -> {
@@ -72,7 +73,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
         return with(new AgentProfiles(file, profiles, notes), topology, topology.nodes());
     }
 
-    /** The same topology with these agents and nodes. */
+    /** Returns a copy of this topology with these agents and nodes. */
     static Topology with(AgentProfiles like, Topology topology, List<NodeSpec> nodes) {
         int raftMultiplier = topology.agents().stream()
                 .flatMapToInt(agent ->

@@ -20,7 +20,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Has an agent's own program judge the user's texts, as {@link StandInText} leaves them. It asks again without each setting that is refused. */
+/**
+ * Has the real {@code consul} or {@code nomad} program validate the user's configuration files, after {@link StandInText} has replaced
+ * their secrets. When a setting is refused, it validates again without that setting, so that it finds all errors.
+ */
 public final class TextCheck {
     private static final Pattern UNKNOWN_KEYS = Pattern.compile(
             "invalid config key ([\\w.\\[\\]-]++)|unexpected keys ([\\w, -]++)|(?:is named|argument named|blocks of type) \\W{1,2}([\\w-]++)");
@@ -70,7 +73,7 @@ public final class TextCheck {
         this.program = program;
     }
 
-    /** For each kind of machine that has the agent. */
+    /** Returns what the program refuses, for each kind of machine that has the agent. */
     public static List<Refusal> refusals(AgentProfiles like, Agent agent, AgentProgram program) {
         TextCheck check = new TextCheck(agent, program);
         like.profiles().stream()
@@ -224,7 +227,7 @@ public final class TextCheck {
                 .toList();
     }
 
-    /** Its line. Consul tells none in JSON. */
+    /** Returns the line of the syntax error that a message reports. Consul tells none in JSON. */
     private static Optional<Integer> syntaxError(StandInText file, String words) {
         Optional<Integer> told =
                 POSITION.matcher(words).results().findFirst().map(match -> Integer.valueOf(match.group(1)));

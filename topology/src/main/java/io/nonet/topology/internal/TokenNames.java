@@ -5,16 +5,16 @@ import io.nonet.topology.NodeSpec;
 
 /** The names of a cluster's ACL tokens, under which their secrets are kept. */
 public final class TokenNames {
-    /** Of Consul: answers the DNS queries of tasks. */
+    /** This Consul token answers the DNS queries of tasks. */
     static final String DNS = "dns";
 
-    /** Of Consul: the token that it has from the start, and whose secret is no secret. */
+    /** Consul has this token from the start, and its secret is public. */
     public static final String ANONYMOUS = "anonymous";
 
-    /** Of Vault: the operator's root token. */
+    /** The operator's root token in Vault. */
     public static final String VAULT_OPERATOR = "operator-vault";
 
-    /** Of Vault: lets Nomad's servers create tokens for tasks. */
+    /** This Vault token lets Nomad's servers create tokens for tasks. */
     public static final String NOMAD_IN_VAULT = "nomad-in-vault";
 
     private TokenNames() {}

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Gives the agents of a node the behaviour of the user's, and the vendor's defaults in place of Nonet's. */
+/**
+ * Writes the settings that were copied from the user's agent configuration ({@code --like}) into a node's files, and restores HashiCorp's
+ * defaults where Nonet would use its own.
+ */
 final class UserBehaviour {
     private static final String RESERVED_PORTS = "client.reserved.reserved_ports";
 
@@ -132,7 +135,7 @@ final class UserBehaviour {
         }
     }
 
-    /** Also removes the blocks that are empty then. */
+    /** Removes a key, and the blocks that are empty then. */
     private static void remove(ObjectNode block, List<String> path) {
         if (path.size() == 1) {
             block.remove(path.get(0));

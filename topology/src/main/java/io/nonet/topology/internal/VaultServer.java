@@ -20,7 +20,7 @@ public final class VaultServer implements Component {
     /** The script that sends it. */
     public static final String UNSEAL = "/usr/local/lib/nonet/unseal";
 
-    /** Of the service {@code vault} in Consul. */
+    /** The ID of the service {@code vault} in Consul. */
     public static final String SERVICE_ID = "nonet-vault";
 
     private static final String LOCAL = "https://" + NodeFiles.endpoint("127.0.0.1", Port.VAULT_HTTPS);

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the user's files have, and no node gets. It may be secret, so it is neither printed nor stored.
+ * The parts of the user's agent configuration ({@code --like}) that are not copied to any test node. They may be secret, so they are
+ * neither printed nor stored.
  *
  * @param values for each derived node by its name: masked metadata, and a {@link MissingValue} for each name that a template lacks. Their keys are
  *     such as {@code client.meta.zone} and {@code datacenter}

@@ -121,7 +121,7 @@ public final class Authority {
         return certificatePem;
     }
 
-    /** Its certificate, and then its private key. */
+    /** Returns its certificate, and then its private key. */
     public String withKeyPem() {
         return certificatePem + pem("PRIVATE KEY", authorityKeys.getPrivate().getEncoded());
     }
@@ -145,7 +145,7 @@ public final class Authority {
         return issue(node.name(), names, List.of("127.0.0.1", address), now, lifetime);
     }
 
-    /** The same for the operator. */
+    /** Creates a key and a certificate for the operator. */
     public Identity issueToOperator(Topology topology, Instant now, Duration lifetime) {
         List<String> names = List.of("cli." + topology.datacenter() + ".consul", "cli." + topology.region() + ".nomad");
         return issue("operator", names, List.of(), now, lifetime);

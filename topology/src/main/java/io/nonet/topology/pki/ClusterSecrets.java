@@ -53,7 +53,7 @@ public record ClusterSecrets(
         return identity;
     }
 
-    /** Only the node names, so that no key ends up in a log. */
+    /** Shows only the node names, so that no key ends up in a log. */
     @Override
     public String toString() {
         return "ClusterSecrets[nodes=" + byNode.keySet() + ", keys redacted]";

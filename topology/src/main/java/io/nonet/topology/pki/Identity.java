@@ -19,7 +19,7 @@ public record Identity(String certificatePem, String privateKeyPem) {
         requireNonNull(privateKeyPem, "privateKeyPem");
     }
 
-    /** Only the certificate, so that the key does not end up in a log. */
+    /** Shows only the certificate, so that the key does not end up in a log. */
     @Override
     public String toString() {
         return "Identity[certificatePem=" + certificatePem + ", privateKeyPem=(redacted)]";

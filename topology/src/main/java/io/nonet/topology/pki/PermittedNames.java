@@ -14,7 +14,8 @@ import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.cert.X509CertificateHolder;
 
 /**
- * The names and networks for which an {@link Authority} may vouch. A name permits all below it, too (RFC 5280, 4.2.1.10).
+ * The name constraints of a certificate authority: the DNS names and networks for which it may sign. A name permits all below it, too (RFC
+ * 5280, 4.2.1.10).
  *
  * @param names empty for the authority of an earlier release, which has no limits
  */

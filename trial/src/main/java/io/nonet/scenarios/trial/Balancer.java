@@ -10,7 +10,7 @@ public enum Balancer {
     /** Reads it every 0.5 s, like a Traefik that watches the catalog. */
     TRAEFIK_FAST;
 
-    /** Such as {@code traefik}. */
+    /** Returns a text such as {@code traefik}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -28,7 +28,7 @@ public final class Change {
     }
 
     /**
-     * From one folder of agents' files to another. The cluster must be {@code like} the first.
+     * Returns the change from one folder of agents' files to another. The cluster must be {@code like} the first.
      *
      * @throws io.nonet.topology.TopologyException if Nonet cannot make a cluster of one
      */
@@ -53,7 +53,10 @@ public final class Change {
         return new Change(files, all, snapshot);
     }
 
-    /** The same on the state of a folder of snapshots, whose jobs stay stopped. Give the cluster {@code offline}, since that state may name real addresses. */
+    /**
+     * Returns a copy that starts from the state in a folder of snapshots, whose jobs stay stopped. Give the cluster {@code offline}, since
+     * that state may name real addresses.
+     */
     public Change withSnapshot(Path folder) {
         return new Change(files, versions, Optional.of(folder));
     }

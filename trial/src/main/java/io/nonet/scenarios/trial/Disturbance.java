@@ -30,9 +30,9 @@ public enum Disturbance {
     ROLLING_UPDATE,
     /** Nomad gets a version of each group that never starts. */
     UNSTARTABLE_RELEASE,
-    /** The same with one that starts, and never passes its checks. Skipped if no group has a service. */
+    /** Nomad gets a version of each group that starts, and never passes its checks. Skipped if no group has a service. */
     UNHEALTHY_RELEASE,
-    /** The same with one that dies 20 s after it has passed its checks. */
+    /** Nomad gets a version of each group that dies 20 s after it has passed its checks. */
     DYING_RELEASE,
     /** The client's agents are cut off from all other nodes until the jobs run elsewhere. */
     ISOLATED_CLIENT,
@@ -52,7 +52,7 @@ public enum Disturbance {
     LOST_DATACENTER,
     /** Each service that a group calls answers it late, one after the other. Skipped if no group calls or looks up another. */
     SLOW_DEPENDENCY,
-    /** The same, but it does not answer at all. */
+    /** Each service that a group calls does not answer it at all, one after the other. */
     LOST_DEPENDENCY,
     /** The client's Docker engine restarts. Skipped if no task uses the driver {@code docker}. */
     RESTARTED_DOCKER,
@@ -95,7 +95,7 @@ public enum Disturbance {
     private static final String NONE = "none";
     private static final String BASIC = "basic";
 
-    /** Those that every job must expect. */
+    /** The disturbances that every job must expect. */
     private static final List<Disturbance> USUAL = List.of(
             KILLED_TASK,
             DRAINED_CLIENT,
@@ -105,7 +105,7 @@ public enum Disturbance {
             LOST_CONSUL_LEADER,
             LOST_NOMAD_LEADER);
 
-    /** For example {@code killed-task}. */
+    /** Returns its name, such as {@code killed-task}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What a job file tells without a cluster. Nothing of it was tried.
+ * The result of checking a job file without launching a cluster ({@code nonet try --dry-run}). Nothing of it was tried.
  *
  * @param file its name
  * @param job its id; empty if the file cannot be read
@@ -111,7 +111,7 @@ public record DryRun(
                 suspect.apply(job, cluster.topology()));
     }
 
-    /** That of a file that cannot be read. The type of the reason is not part of the API. */
+    /** Returns the result of a file that cannot be read. The type of the reason is not part of the API. */
     public static DryRun refused(String file, Obstacle reason) {
         return new DryRun(
                 file,

@@ -5,7 +5,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.util.Optional;
 
-/** What disturbances need of a topology. Each method says what it lacks; empty if nothing. */
+/** Checks whether a topology has the nodes that a {@link Disturbance} needs. Each method returns what is lacking, or nothing. */
 final class NodeNeeds {
     private NodeNeeds() {}
 

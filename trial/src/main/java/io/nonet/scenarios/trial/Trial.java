@@ -55,7 +55,7 @@ public final class Trial {
     }
 
     /**
-     * The same for a list.
+     * Returns a trial of a list of jobs that run together.
      *
      * @throws IllegalArgumentException if it is empty
      */
@@ -93,7 +93,7 @@ public final class Trial {
     }
 
     /**
-     * The same with the files as they were in a revision of their Git repository.
+     * Begins with the files as they were in a revision of their Git repository, rolls the new ones out over them, and goes back.
      *
      * @param revision such as {@code HEAD~1}
      */
@@ -230,8 +230,8 @@ public final class Trial {
     }
 
     /**
-     * The same on several clusters at once. Each runs all jobs, and takes the next disturbance when it is free. The timeline of the first
-     * gets the results of all.
+     * Runs the trial on several clusters at once. Each runs all jobs, and takes the next disturbance when it is free. The timeline of the
+     * first gets the results of all.
      */
     public TrialResult run(List<Cluster> clusters) {
         try (OldFiles git = new OldFiles()) {

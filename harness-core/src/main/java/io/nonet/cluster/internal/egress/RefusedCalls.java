@@ -100,7 +100,7 @@ public record RefusedCalls(List<String> destinations) {
         return destinations.isEmpty();
     }
 
-    /** The same for each host. */
+    /** Splits the destinations by their host. */
     public List<RefusedCalls> byHost() {
         return hosts().stream()
                 .map(host -> new RefusedCalls(destinations.stream()

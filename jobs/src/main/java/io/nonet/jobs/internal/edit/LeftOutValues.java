@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A job file in which the default version of Nomad evaluates the settings that it does not know. Such a job is only read, and never runs.
+ * A rewritten job file that makes Nonet's default Nomad version evaluate the values of newer settings, which it does not know. Such a job
+ * is only parsed, and never runs.
  *
  * <p>Each value becomes a {@code constraint} of its task, group or job, since these take any number of them, with any text. It is
  * the attribute there, because Nonet takes <code>${NAME}</code> in a constraint's value for the sign of a template.
@@ -32,7 +33,7 @@ public final class LeftOutValues {
 
     private final List<String> unset;
     private final StringBuilder text = new StringBuilder();
-    /** For each line of the text, its line in the user's file. */
+    /** This maps each line of the text to its line in the user's file. */
     private final List<Integer> lines = new ArrayList<>();
 
     /**

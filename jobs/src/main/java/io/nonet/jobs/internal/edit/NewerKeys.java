@@ -17,7 +17,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the settings that no Nomad gets to see: their keys, the types of their literal values, and the variables that they use. */
+/**
+ * Checks the job settings that are too new for Nonet's default Nomad version, and are removed before it parses the file. It checks their
+ * keys, the types of their literal values, and the variables that they use.
+ */
 final class NewerKeys {
     /**
      * The keys of newer blocks, besides those that are a {@link NewerSetting}. An exclamation mark requires a key. A type is one of

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What becomes of a setting that the default version of Nomad does not know. {@link JobSetting} has its versions.
+ * Says how Nonet rewrites a job setting that is too new for its default Nomad version. {@link JobSetting} has its versions.
  *
  * @param name as there
  * @param path after the block that it stands in, or after its driver

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Rewrites a job file for the default version of Nomad, by the table of {@link NewerSetting}. All lines keep their numbers. */
+/**
+ * Rewrites a job file that was written for a newer Nomad, so that Nonet's default version can parse it. {@link NewerSetting} has the rules.
+ * All lines keep their numbers.
+ */
 public final class NewerSyntax {
     /** The user chooses the names in these. */
     private static final Set<String> FREE_BLOCKS =

@@ -142,7 +142,7 @@ public final class Statement {
         return body.stream().filter(one -> one.kind().equals(wanted)).toList();
     }
 
-    /** Its name, or that of the blocks that it makes. */
+    /** Returns its name, or that of the blocks that it makes. */
     public String kind() {
         return isDynamic() ? label() : name;
     }

@@ -27,8 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the clients' machines show of a job's allocations at one moment. Nomad learns of a task's end a moment later, of a client's only after
- * many seconds, and nothing from a client that is cut off. For a driver whose processes Nonet cannot find, it goes by Nomad.
+ * The state of a job's allocations as seen on the client machines themselves, at one moment. Nomad learns of a task's end a moment later,
+ * of a client's only after many seconds, and nothing from a client that is cut off. For a driver whose processes Nonet cannot find, it goes
+ * by Nomad.
  */
 public final class ClientView {
     private final Cluster cluster;
@@ -129,7 +130,7 @@ public final class ClientView {
                 .findFirst();
     }
 
-    /** The same, or that nobody can reach it. */
+    /** Tells why an allocation that Nomad calls running does not run, or that nobody can reach it. */
     public Optional<String> whyNotServing(Allocation allocation) {
         return whyNotRunning(allocation)
                 .or(() -> allocation.isRunning() && isIsolated(allocation)

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Fails a test at its end if a task that a wait has called healthy has ended by itself soon after its start. So the wait need not last
- * until the task is old enough to rule that out.
+ * Fails a test at its end if a task exited by itself soon after a wait had accepted it as healthy. Thanks to this late check, the wait need
+ * not last until the task is old enough to rule out an early crash.
  */
 public final class EarlyExitCheck {
     /** Nomad tells of a crash a moment later, and a fault is recorded once it is in place. */

@@ -79,7 +79,7 @@ public final class JobVersion {
         CHOSEN.computeIfAbsent(cluster, any -> ConcurrentHashMap.newKeySet()).add(jobModifyIndex);
     }
 
-    /** With Nomad's defaults, and the counts that it wants now. */
+    /** Returns the job with Nomad's defaults, and the counts that it wants now. */
     public JobSpec spec() {
         return spec;
     }

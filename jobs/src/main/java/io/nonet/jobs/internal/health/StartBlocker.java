@@ -3,8 +3,8 @@ package io.nonet.jobs.internal.health;
 import java.time.Duration;
 
 /**
- * What keeps a job from starting, and the one judge of whether waiting for it is still of use. The waits only
- * find setbacks. Most are guesses, which end a wait early only where nobody has said how long it may take.
+ * The reasons that can keep a job from starting, and for each whether to give up waiting for the job. Other classes only detect blockers,
+ * and this enum decides. Most blockers are guesses, which end a wait early only if the caller has set no time limit.
  */
 public enum StartBlocker {
     /** Nomad has stopped, paused or given up the job, or will try again only after the wait's limit. */
@@ -19,13 +19,13 @@ public enum StartBlocker {
     NO_DATA(Limit.OF_FILE, 0),
     /** A task has failed, or was killed by its check, again and again. Nomad goes on trying. */
     REPEATED_FAILURE(Limit.OF_FILE, 0),
-    /** The same beside other tasks, which may look healthy before they have prepared what this one needs. */
+    /** A task has failed again and again beside other tasks, which may look healthy before they have prepared what this one needs. */
     FAILURE_AMONG_OTHERS(Limit.OF_FILE, 60),
     /** A copy runs on a machine that a fault has cut off. */
     ISOLATED_COPY(Limit.OF_FILE, 45),
     /** An idle task does not fit its check. */
     MISMATCH(Limit.OF_FILE, 10),
-    /** The same in a way that some programs pass through. */
+    /** An idle task does not fit its check, in a way that some programs pass through. */
     LIKELY_MISMATCH(Limit.USUAL, 30),
     /** A task answers its check with one error. */
     SAME_ERROR(Limit.USUAL, 60);

@@ -78,7 +78,7 @@ public final class Uptime {
         return new Uptime(job, timeline, SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, false);
     }
 
-    /** For a wait of the library. */
+    /** Creates a tracker for a wait of the library. */
     public static Uptime forWait(JobModel job, Cluster cluster) {
         return new Uptime(
                 job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, EarlyExitCheck.canWatch(cluster));
@@ -89,7 +89,7 @@ public final class Uptime {
         return new Uptime(job, cluster.timeline(), SHORTEST_RUN, Duration.ZERO, EarlyExitCheck.canWatch(cluster));
     }
 
-    /** The same where the cluster is under test and not the job, so that a short {@code min_healthy_time} is enough. */
+    /** Creates a tracker for a test of the cluster and not of the job, so that a short {@code min_healthy_time} is enough. */
     public static Uptime forScenario(JobModel job, Timeline timeline) {
         return new Uptime(job, timeline, Duration.ZERO, Duration.ZERO, false);
     }

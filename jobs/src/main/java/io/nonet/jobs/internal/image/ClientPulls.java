@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.image;
 
-/** A pull of an image by a client, which is never the job's doing. */
+/** Recognizes the failures that come from a Nomad client's pull of a Docker image. They are never blamed on the job. */
 public final class ClientPulls {
     /** What to do about it. */
     public static final String REMEDY =

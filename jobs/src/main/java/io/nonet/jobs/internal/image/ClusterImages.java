@@ -28,8 +28,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Gets images onto a cluster's clients. The user's engine pulls what it lacks, and the clients get it from there. They pull by themselves only
- * where they have a way to a registry that the engine has not.
+ * Gets Docker images onto a cluster's Nomad clients. The host's Docker engine pulls missing images, and the clients get them from there.
+ * Clients pull by themselves only if they can reach a registry that the host's engine cannot.
  */
 public final class ClusterImages {
     private static final Duration SHORT = Duration.ofSeconds(30);
@@ -56,7 +56,7 @@ public final class ClusterImages {
         this.hasOwnWay = hasOwnWay;
     }
 
-    /** For all clients that run containers. */
+    /** Provides images for all clients that run containers. */
     public static ClusterImages of(Cluster cluster) {
         return of(
                 cluster,
@@ -65,17 +65,17 @@ public final class ClusterImages {
                         .toList());
     }
 
-    /** For these clients. */
+    /** Provides images for these clients. */
     public static ClusterImages of(Cluster cluster, List<Machine> clients) {
         return new ClusterImages(cluster, clients, UnaryOperator.identity(), false);
     }
 
-    /** The same with logins that are tried before the user's own. */
+    /** Returns a copy with logins that are tried before the user's own. */
     public ClusterImages withLogins(UnaryOperator<RegistryLogins> adding) {
         return new ClusterImages(cluster, clients, adding, hasOwnWay);
     }
 
-    /** The same for clients that were given a mirror or a proxy, or not. */
+    /** Returns a copy for clients that were given a mirror or a proxy, or not. */
     public ClusterImages withOwnWay(boolean isGiven) {
         return new ClusterImages(cluster, clients, logins, isGiven);
     }
@@ -119,7 +119,7 @@ public final class ClusterImages {
                         .toList());
     }
 
-    /** The same under other names. */
+    /** Provides an image to all clients under other names. */
     public boolean provideAs(ImageName name, List<String> names) {
         if (clients.isEmpty()) {
             return false;
@@ -233,7 +233,7 @@ public final class ClusterImages {
         }
     }
 
-    /** For an image that the user's engine has and cannot export. By its tag a registry may have another one, so they pull its digest. */
+    /** Has the clients pull an image that the user's engine has and cannot export. By its tag a registry may have another one, so they pull its digest. */
     private boolean pullSameOnClients(ImageName name, Image image, List<String> names, ExportException cause) {
         String error = Story.reason(cause);
         if (PullError.of(name.toString(), error) == PullError.FULL_DISK) {

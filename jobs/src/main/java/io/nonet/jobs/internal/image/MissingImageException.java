@@ -17,7 +17,7 @@ public final class MissingImageException extends RuntimeException {
     }
 
     /**
-     * For a pull that the user's engine has tried.
+     * Makes the exception for a pull that the user's engine has tried.
      *
      * @param more what else went wrong, in lines that each begin with a line break
      * @param architecture that of the clients

@@ -9,7 +9,10 @@ import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.List;
 
-/** The image that holds a bridge network. Clients make it when they boot, except those of clusters that an earlier release launched. */
+/**
+ * Provides the image of the pause container, which holds the network namespace of an allocation in bridge mode. Clients make it when they
+ * boot, except those of clusters that an earlier release launched.
+ */
 public final class PauseImage {
     private static final String SCRIPT = "images/rootfs/usr/local/lib/nonet/pause-image";
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A step without a time limit, which says now and then how far it is. */
+/** Runs a long step, such as an image pull, without a time limit, and reports its progress now and then. */
 final class Progress {
     private static final Duration SHORTEST_GAP = Duration.ofSeconds(2);
     private static final Duration LONGEST_GAP = Duration.ofSeconds(30);

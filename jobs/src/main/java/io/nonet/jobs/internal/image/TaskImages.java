@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-/** The images that tasks name, as far as that needs no cluster. */
+/** Pulls and inspects the Docker images that a job's tasks name, on the host and without a cluster. */
 public final class TaskImages {
     private static final Duration TO_INSPECT = Duration.ofSeconds(10);
 

@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the names that only a client looks up, and none knows. Plugins add to most lists, so only a slip of a known name counts. */
+/**
+ * Finds misspelt names in a job that Nomad's servers accept and only a client looks up, such as those of signals. Plugins can add names, so
+ * only a near miss of a known name is reported.
+ */
 final class ClientNames {
     /** {@code SignalLookup} of consul-template on Unix, with the two that only older versions have. */
     static final List<String> SIGNALS = words("""
@@ -45,7 +48,7 @@ final class ClientNames {
         return names.found;
     }
 
-    /** Those that stand-ins would hide. */
+    /** Returns the mistakes that stand-ins would hide. */
     static List<Obstacle> othersIn(GroupBlock group, JsonNode job) {
         ClientNames names = new ClientNames(job);
         tasks(group).forEach((name, block) -> names.checkTask(block, name));
@@ -55,7 +58,7 @@ final class ClientNames {
         return names.found;
     }
 
-    /** With each {@code sidecar_task}. */
+    /** Returns the group's tasks, with each {@code sidecar_task}. */
     private static Map<String, Origin> tasks(GroupBlock group) {
         Map<String, Origin> all = new LinkedHashMap<>();
         group.tasks().forEach(task -> all.put("task " + task.name(), task.origin()));

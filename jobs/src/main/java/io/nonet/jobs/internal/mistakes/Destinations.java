@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the paths of a task at which no client can put a file or a mount. */
+/** Finds the destination paths in a task at which no Nomad client can put a file or a mount. */
 final class Destinations {
-    /** Those that Nomad makes for each task, as {@link #inTask} writes them. */
+    /** The folders that Nomad makes for each task, as {@link #inTask} writes them. */
     private static final Pattern FOLDER = Pattern.compile("\\.?|local|secrets|tmp|\\.\\./alloc(/(data|logs|tmp))?");
 
     private final TaskBlock task;

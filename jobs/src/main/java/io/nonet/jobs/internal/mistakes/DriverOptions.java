@@ -137,7 +137,7 @@ record DriverOptions(Map<String, Type> types, List<String> required, boolean isC
                 : found;
     }
 
-    /** The same for options that Nomad adds to its own, as those of a {@code sidecar_task}. */
+    /** Returns what the driver would refuse of options that Nomad adds to its own, such as those of a {@code sidecar_task}. */
     List<String> mistakesInPart(JsonNode config, boolean knowsAllNames) {
         List<String> found = new ArrayList<>();
         check("", config, knowsAllNames && isComplete, found::add);

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds what keeps a job from ever starting, although Nomad accepts it. */
+/** Finds the mistakes in a job file that Nomad's validation accepts, but that keep the job from ever starting. */
 public final class FileMistakes {
     private final JsonNode json;
     private final JobModel job;
@@ -72,7 +72,7 @@ public final class FileMistakes {
         return found;
     }
 
-    /** Those in the drivers of tasks, in their settings and in their files, which stand-ins replace. */
+    /** Returns the mistakes in the drivers of tasks, in their settings and in their files, which stand-ins replace. */
     public List<Obstacle> inDrivers() {
         List<Obstacle> found = new ArrayList<>();
         for (GroupBlock group : job.groups()) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Finds what a job relies on, and later versions of Nomad have changed. */
+/** Finds the behaviour that a job relies on and that later versions of Nomad have changed. */
 public final class LaterChanges {
     private static final Pattern IMPURE_SPRIG = Pattern.compile(
             "sprig_(date(_in_zone|_modify|InZone|Modify)?|now|htmlDate(InZone)?|rand(AlphaNum|Alpha|Ascii|Numeric|Bytes)|uuidv4|env|expandenv|getHostByName)");
@@ -76,7 +76,7 @@ public final class LaterChanges {
         found.putIfAbsent(fact, new Met(block, what));
     }
 
-    /** With the old settings for a disconnect that its file has. The job itself may have got them by a translation. */
+    /** Returns a copy with the old settings for a disconnect that its file has. The job itself may have got them by a translation. */
     public LaterChanges withSettingsOf(String hcl) {
         HclOutline.of(hcl).stream()
                 .filter(entry -> entry.name().matches("group\\.(max|stop_after)_client_disconnect"))
@@ -87,12 +87,12 @@ public final class LaterChanges {
         return this;
     }
 
-    /** For "Out of scope". */
+    /** Returns the sentences for "Out of scope". */
     public List<String> caveats(Predicate<VersionFact> mayHold) {
         return words(mayHold, " on Nomad ").stream().map(Obstacle::text).toList();
     }
 
-    /** Those with which no client of this topology starts the job, although Nomad accepts it. */
+    /** Returns the mistakes with which no client of this topology starts the job, although Nomad accepts it. */
     List<Obstacle> mistakesOn(Topology topology) {
         boolean isConfigured = TopologyParts.of(topology).like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);

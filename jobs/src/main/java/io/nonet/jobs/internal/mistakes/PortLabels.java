@@ -22,7 +22,7 @@ final class PortLabels {
                 .forEach(port -> labels.add(port.label()));
     }
 
-    /** Those in the group's own services, and in their checks. */
+    /** Returns the mistakes in the group's own services, and in their checks. */
     List<Obstacle> inServices() {
         List<Obstacle> found = new ArrayList<>();
         for (ServiceBlock service : group.services()) {
@@ -37,7 +37,7 @@ final class PortLabels {
         return found;
     }
 
-    /** Those in the settings of a task's driver. In a network of the group, Docker's driver ignores its list of ports. */
+    /** Returns the mistakes in the settings of a task's driver. In a network of the group, Docker's driver ignores its list of ports. */
     List<String> in(TaskBlock task) {
         boolean publishes = task.driver().equals("docker")
                 && (task.networkMode().isEmpty()

@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the names in a job that lead nowhere, in one walk over all its texts. It needs the job before stand-ins have replaced anything, and
- * with its {@link LeftOutValues}.
+ * Finds references in a job to things that do not exist, such as ports, variables and files, in one walk over all its texts. It needs the
+ * job before stand-ins have replaced anything, and with its {@link LeftOutValues}.
  *
  * <p>Outside a driver's settings, Nomad leaves an unknown <code>${NAME}</code> as it is, and reports nothing ({@code ReplaceEnv} in {@code
  * helper/args/args.go}).
@@ -98,7 +98,7 @@ public final class References {
                 .toList();
     }
 
-    /** Of each such as {@code NOMAD_PORT_http in group web}, whether it has a value. */
+    /** Tells for each variable, such as {@code NOMAD_PORT_http in group web}, whether it has a value. */
     public Map<String, Boolean> portVariables() {
         return Collections.unmodifiableMap(portVariables);
     }

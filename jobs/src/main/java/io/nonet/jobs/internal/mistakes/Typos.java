@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Tells a slip of the fingers from another name. It is strict enough to refuse a job by; a suggestion may be looser. */
+/** Decides whether a name is a typo of a known name. The test is strict enough to refuse a job by. Suggestions use a looser one. */
 public final class Typos {
     private Typos() {}
 

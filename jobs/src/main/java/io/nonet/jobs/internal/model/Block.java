@@ -14,7 +14,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An object in a job's JSON, for the readers. A field that is missing is read like one that is null. */
+/**
+ * One object in a job's JSON, with typed access to its fields for the classes that build the {@link JobModel}. A field that is missing is
+ * read like one that is null.
+ */
 record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
     Origin origin() {
         return origins.apply(pointer);

@@ -45,7 +45,7 @@ public record DriverSettings(
                 .isPresent();
     }
 
-    /** For the image's registry. */
+    /** The credentials for the image's registry. */
     public record Login(String user, String password) {
         /** Whether only the running task knows a part, as one from a template. */
         public boolean hasVariables() {

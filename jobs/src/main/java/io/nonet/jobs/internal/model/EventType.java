@@ -90,7 +90,7 @@ public enum EventType {
                 .map(EventType::startDelay);
     }
 
-    /** That of {@link #RESTARTING}. */
+    /** Returns the delay of {@link #RESTARTING}. */
     public static Duration startDelay(Event event) {
         return Duration.ofNanos(Long.parseLong(event.details().getOrDefault("start_delay", "0")));
     }

@@ -116,12 +116,12 @@ public record GroupBlock(
         }
     }
 
-    /** Its own services, and then those of its tasks. */
+    /** Returns its own services, and then those of its tasks. */
     public List<ServiceBlock> allServices() {
         return servicesWith(any -> true);
     }
 
-    /** Those that stay for as long as their allocation runs, in Consul or in Nomad. */
+    /** Returns the services that stay for as long as their allocation runs, in Consul or in Nomad. */
     public List<ServiceBlock> lastingServices() {
         return servicesWith(TaskBlock::lasts);
     }
@@ -162,7 +162,7 @@ public record GroupBlock(
         return tasks.stream().anyMatch(TaskBlock::usesVault);
     }
 
-    /** Those of its networks, without those of its tasks. */
+    /** Returns the ports of its networks, without those of its tasks. */
     public List<PortBlock> ports() {
         return networks.stream().flatMap(network -> network.ports().stream()).toList();
     }
@@ -216,7 +216,7 @@ public record GroupBlock(
                 .toList();
     }
 
-    /** That of its {@code update}, or else Nomad's default. */
+    /** Returns {@code min_healthy_time} of its {@code update}, or else Nomad's default. */
     public Duration minHealthyTime() {
         return update.minHealthyTime().orElse(Strategy.MIN_HEALTHY_TIME);
     }

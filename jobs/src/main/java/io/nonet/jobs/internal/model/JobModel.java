@@ -114,19 +114,19 @@ public record JobModel(
         return periodic.isPresent() || parameters.isPresent();
     }
 
-    /** Also those of tasks that end earlier than their allocation. */
+    /** Returns all services, also those of tasks that end earlier than their allocation. */
     public List<ServiceBlock> allServices() {
         return groups.stream().flatMap(group -> group.allServices().stream()).toList();
     }
 
-    /** Those of its {@linkplain #lastingServices lasting services} that Consul lists. */
+    /** Returns its {@linkplain #lastingServices lasting services} that Consul lists. */
     public List<ServiceBlock> servicesInConsul() {
         return lastingServices().stream()
                 .filter(service -> !service.isInNomad())
                 .toList();
     }
 
-    /** Those of its {@linkplain #lastingServices lasting services} that Nomad itself lists. */
+    /** Returns its {@linkplain #lastingServices lasting services} that Nomad itself lists. */
     public List<ServiceBlock> servicesInNomad() {
         return lastingServices().stream().filter(ServiceBlock::isInNomad).toList();
     }

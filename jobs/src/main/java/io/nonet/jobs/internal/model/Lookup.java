@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A service that a group looks up: in a template, by DNS, in Consul's API or through the mesh.
+ * A service that a task group depends on, because it looks the service up in a template, by DNS, in Consul's API or through the mesh.
  *
  * @param inNomad whether it asks Nomad, and not Consul
  */
@@ -14,7 +14,7 @@ public record Lookup(String service, boolean inNomad) {
     private static final Pattern BY_API = Pattern.compile("/v1/(?:health|catalog)/service/([\\w-]++)(?![${%])");
     private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \\t]*(?:#|//).*$");
 
-    /** Those by DNS or in Consul's API that a text names outside its comments. */
+    /** Returns the lookups by DNS or in Consul's API that a text names outside its comments. */
     static Stream<Lookup> in(String text) {
         String code = COMMENT_LINE.matcher(text).replaceAll("");
         return Stream.of(BY_DNS, BY_API)

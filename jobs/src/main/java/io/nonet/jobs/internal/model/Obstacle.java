@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * A reason why a job cannot run, or a list of such reasons.
+ * A reason why a job cannot run on the test cluster, such as a missing volume or an invalid setting, or a list of such reasons.
  *
  * @param text the whole message
  * @param statement what is wrong, without the line or the heading that the text has before it
@@ -40,7 +40,7 @@ public record Obstacle(
         return new Obstacle(text, text, List.of(), Optional.empty(), Optional.of(language), List.of());
     }
 
-    /** For the errors of Nomad's validation, each in a line */
+    /** Makes an obstacle of the errors of Nomad's validation, each in a line. */
     public static Obstacle ofInvalidJob(String errors) {
         return ofParts(
                 INVALID + errors,
@@ -81,7 +81,7 @@ public record Obstacle(
         return new Obstacle(text + more, statement + more, blocks, neededNomad, template, parts);
     }
 
-    /** The same with each text changed, such as to hide secrets. */
+    /** Returns a copy with each text changed, such as to hide secrets. */
     public Obstacle changing(UnaryOperator<String> change) {
         return new Obstacle(
                 change.apply(text),

@@ -21,7 +21,7 @@ public record ObstacleList(List<Obstacle> all) {
         return all.stream().map(Obstacle::text).toList();
     }
 
-    /** The same with each text changed, such as to hide secrets. */
+    /** Returns a copy with each text changed, such as to hide secrets. */
     public ObstacleList changing(UnaryOperator<String> change) {
         return new ObstacleList(
                 all.stream().map(obstacle -> obstacle.changing(change)).toList());

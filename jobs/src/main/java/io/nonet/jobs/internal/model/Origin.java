@@ -3,7 +3,7 @@ package io.nonet.jobs.internal.model;
 import java.util.List;
 
 /**
- * Where a block is.
+ * The location of a block of a job: its place in the job's JSON, and its file and line.
  *
  * @param pointer its place in the job's JSON, such as {@code /TaskGroups/0/Tasks/1}
  * @param file the name of the job's file; empty if the job has none

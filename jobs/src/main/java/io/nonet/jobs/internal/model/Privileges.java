@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What tasks ask for beyond Nomad's usual rights.
+ * The privileged mode and the extra Linux capabilities that a job's tasks ask for.
  *
  * @param capabilities as Nomad writes them, such as {@code net_admin}
  */
@@ -35,7 +35,7 @@ public record Privileges(boolean privileged, List<String> capabilities) {
                 .toList();
     }
 
-    /** The same for these, in words that follow a task's name. */
+    /** Says why a task with these privileges does not run without the user's consent, in words that follow the task's name. */
     public String lackConsent() {
         return "asks for " + this + ", which reaches this computer's kernel. Allow it with --allow-privileged";
     }
@@ -55,7 +55,7 @@ public record Privileges(boolean privileged, List<String> capabilities) {
                         || client.capabilities().containsAll(capabilities));
     }
 
-    /** Such as {@code privileged, net_admin}. */
+    /** Returns a text such as {@code privileged, net_admin}. */
     @Override
     public String toString() {
         return Stream.concat(Stream.of("privileged").filter(any -> privileged), capabilities.stream())

@@ -47,7 +47,7 @@ public record TemplateBlock(
         return !changeMode.equals("noop");
     }
 
-    /** Its calls that read this kind of data. */
+    /** Returns its calls that read this kind of data. */
     public List<TemplateCall> callsOf(TemplateCall.Source... sources) {
         return calls.stream()
                 .filter(call -> List.of(sources).contains(call.source()))

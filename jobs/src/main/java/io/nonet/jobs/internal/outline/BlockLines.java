@@ -137,7 +137,7 @@ public final class BlockLines {
         return isMap ? parts : List.of(new Part(name(field), "", line, false, parts));
     }
 
-    /** Such as {@code volume_mount} for {@code VolumeMounts}. The settings of a driver have the same names in both. */
+    /** Returns a text such as {@code volume_mount} for {@code VolumeMounts}. The settings of a driver have the same names in both. */
     private static String name(String field) {
         String words = field.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", "_").toLowerCase(Locale.ROOT);
         return NAMES.getOrDefault(field, words.equals(field) ? field : words.replaceFirst("s$", ""));

@@ -45,7 +45,7 @@ public record FileScope(Path root, List<Path> folders) {
                         .toList());
     }
 
-    /** The same in a copy of the root. */
+    /** Returns this scope in a copy of the root. */
     public FileScope in(Path copy) {
         return new FileScope(
                 copy,
@@ -54,7 +54,7 @@ public record FileScope(Path root, List<Path> folders) {
                         .toList());
     }
 
-    /** The same with those folders first from which a job file reads such a file. */
+    /** Returns this scope with those folders first from which a job file reads such a file. */
     public FileScope preferring(String hcl, Predicate<Path> which) {
         List<String> named = ReadFiles.of(hcl);
         return new FileScope(

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What the user has built, to run in place of what a job file names. Each key is a part of such a name.
+ * The user's own jars and images, which replace the artifacts and images that a job file names. Each key is a part of the name to replace.
  *
  * @param artifacts absolute paths
  * @param images names in the user's Docker engine

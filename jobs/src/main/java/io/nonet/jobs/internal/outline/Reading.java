@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a job file is read, besides its own values.
+ * The options with which a job file is parsed, apart from the values of its variables.
  *
  * @param scope empty for the one that follows from the working folder of this process
  * @param isHcl1 whether Nomad's old parser reads it

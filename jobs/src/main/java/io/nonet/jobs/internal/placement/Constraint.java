@@ -144,7 +144,7 @@ public record Constraint(String left, String operator, String right) {
         };
     }
 
-    /** As in a job file. */
+    /** Returns it as it is written in a job file. */
     @Override
     public String toString() {
         return operator.equals("in")

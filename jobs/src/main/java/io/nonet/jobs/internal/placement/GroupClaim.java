@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What one instance of a group takes of its client, and which instances it keeps away. */
+/** The CPU, memory and ports that one allocation of a task group takes on its client, and the allocations with which it cannot share a client. */
 public final class GroupClaim {
     /** Nomad's defaults for a task. */
     private static final int USUAL_MHZ = 100;

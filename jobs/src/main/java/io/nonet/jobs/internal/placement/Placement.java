@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells about Nomad's scheduler: its version, and why it cannot place an allocation. */
+/** Explains why Nomad's scheduler cannot place an allocation, and tells the scheduler's version. */
 public final class Placement {
     private Placement() {}
 

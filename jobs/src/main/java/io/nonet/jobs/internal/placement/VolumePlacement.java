@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the one client of each host volume that holds the data of a single instance.
+ * Chooses the client that gets a host volume with the data of a single allocation.
  *
  * <p>Nomad places instances one by one, and moves none aside for a later one. So a volume gets a home only where nothing else can take its
  * instance's place. For one use.

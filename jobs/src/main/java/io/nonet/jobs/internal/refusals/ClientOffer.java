@@ -26,7 +26,10 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a client's files offer the scheduler: {@code scheduler/feasible.go} of Nomad 1.6.3. */
+/**
+ * Tells whether a Nomad client with the user's own configuration ({@code --like}) would be feasible for a job. It follows
+ * {@code scheduler/feasible.go} of Nomad 1.6.3.
+ */
 public final class ClientOffer {
     /** The attributes that a client has only with a setting. */
     private static final Map<String, String> SWITCHED = Map.of(

@@ -5,7 +5,7 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.VisibleText;
 
 /**
- * What an agent has against a block of a job.
+ * A reason why an agent with the user's own configuration ({@code --like}) would refuse a block of a job.
  *
  * @param words what the block asks for, and the agent's setting that decides it
  */

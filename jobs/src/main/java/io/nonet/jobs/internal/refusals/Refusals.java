@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds what the agents of a cluster that is like the user's would refuse of a job. It needs no cluster. */
+/** Finds the parts of a job that agents with the user's own configuration ({@code --like}) would refuse. It needs no cluster. */
 public final class Refusals {
     private static final String CLIENTS = "your clients";
 
@@ -134,7 +134,10 @@ public final class Refusals {
                                 .isOn("connect.enabled", true));
     }
 
-    /** Those of the clients that suit a group best. The scheduler knows nothing of the rules for tasks, so one client's objection counts. */
+    /**
+     * Returns the refusals of the clients that suit a group best. The scheduler knows nothing of the rules for tasks, so one client's
+     * objection counts.
+     */
     private List<Obstacle> ofClients(GroupBlock group) {
         TreeMap<Integer, List<NodeSpec>> byObjections = topology.nomadClients().stream()
                 .collect(Collectors.groupingBy(

@@ -17,7 +17,7 @@ public interface Dialer {
     /** Fails if a connection on which nothing else will be sent has reached only a proxy. */
     default void requireReached(Socket socket) throws IOException {}
 
-    /** Its sockets, for OkHttp. */
+    /** Returns its sockets, for OkHttp. */
     default SocketFactory sockets() {
         return new DialerSockets(this);
     }

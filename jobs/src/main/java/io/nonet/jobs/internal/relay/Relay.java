@@ -88,7 +88,7 @@ public final class Relay implements Dialer, AutoCloseable {
                 () -> RUNNING.remove(cluster.name() + " " + number));
     }
 
-    /** The same for a port on which this process listens. No other process has that, so none replaces this relay by its own. */
+    /** Starts a relay for a port on which this process listens. No other process has that, so none replaces this relay by its own. */
     public static Relay startFor(Cluster cluster, int hostPort) {
         return start(cluster, "forward-" + hostPort, OWN_PORTS + hostPort % OWN_PORTS, () -> {});
     }

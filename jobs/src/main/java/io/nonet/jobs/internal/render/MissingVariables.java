@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds the variables that a template needs, and a placeholder for each.
+ * Finds the variables that a job template needs before it can be rendered, and makes a placeholder value for each.
  *
  * <p>It guesses from single lines, and reads any text. The template's own program tells whether the guess is right.
  */
 public final class MissingVariables {
-    /** Of a line, the rest is not read. */
+    /** Only this many characters of a line are read. */
     private static final int LONGEST_LINE = 500;
 
     private static final int MOST_ACTIONS = 5000;
@@ -75,7 +75,7 @@ public final class MissingVariables {
         };
     }
 
-    /** The same for what a template for Levant prints from the environment. */
+    /** Returns the placeholders for what a template for Levant prints from the environment. */
     static ObjectNode ofEnvironment(String template) {
         return new MissingVariables(TemplateLanguage.ENVSUBST)
                 .read(template, Pattern.compile("\\[\\[-? *+env \"([A-Za-z_]\\w*+)\" *+-?]]"));

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes up values with which Nomad accepts a job, from the places where its template prints them. */
+/** Invents a value for a variable of a job template. It chooses one that Nomad accepts, by the places where the template prints it. */
 final class Placeholder {
     static final JsonNode TEXT = TextNode.valueOf("placeholder");
     static final JsonNode NUMBER = IntNode.valueOf(1);

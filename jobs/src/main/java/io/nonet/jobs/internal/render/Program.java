@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A program that renders templates. */
+/** An external program that renders templates into job files. */
 public enum Program {
     TERRAFORM(
             "terraform",

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A command for {@code sh} that prints the job of the template at {@code $NONET_FILE}. It fails for a variable without a value.
+ * A shell command that renders the job template at {@code $NONET_FILE}, and prints the job file. It fails for a variable without a value.
  *
  * <p>It uses only what the tools of both GNU and BSD have. Files of values start at its working folder, and later ones win.
  *
@@ -70,7 +70,7 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
         return "(export NONET_FILE=" + quoted(file) + "; " + String.join("; ", lines) + ")";
     }
 
-    /** For a template that no module calls. The console runs in an empty folder, so it needs no providers and reads no state. */
+    /** Makes the command for a template that no module calls. The console runs in an empty folder, so it needs no providers and reads no state. */
     public static Recipe terraform(Program program, ObjectNode gaps) {
         return of(
                 program,
@@ -82,7 +82,7 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
                                 + program.command + " console -no-color"));
     }
 
-    /** For a template whose call is in the module at {@code $NONET_MODULE}. */
+    /** Makes the command for a template whose call is in the module at {@code $NONET_MODULE}. */
     public static Recipe terraformCall(Program program, ObjectNode gaps) {
         return of(
                 program,

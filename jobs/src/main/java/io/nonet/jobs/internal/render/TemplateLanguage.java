@@ -28,7 +28,7 @@ public enum TemplateLanguage {
         this.sign = Pattern.compile(sign);
     }
 
-    /** Such as "a Jinja template". */
+    /** Returns a text such as "a Jinja template". */
     public String words() {
         return words;
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a template does with one value, and so which shape that must have. */
+/** Records how a job template uses one variable, for example as a list or as an object, and so which shape its placeholder must have. */
 final class ValueUse {
     private static final int DEEPEST = 10;
 

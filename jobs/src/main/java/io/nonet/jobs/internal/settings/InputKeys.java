@@ -2,7 +2,10 @@ package io.nonet.jobs.internal.settings;
 
 import java.util.List;
 
-/** The keys for what a job needs besides its file. {@code JobSettings} gives a file their values. */
+/**
+ * The options for what a job needs besides its file, such as variables, Consul keys and volumes. {@code JobSettings} applies their values
+ * to a job file.
+ */
 public final class InputKeys {
     public static final Key VAR = Key.named(
             "var",

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a key is set to.
+ * The value that the user has given for a {@link Key}, on the command line or in {@code nonet.yaml}.
  *
  * @param line in {@code nonet.yaml}; 0 if it is from the command line
  * @param values none if it takes back the default
@@ -39,7 +39,7 @@ public record Setting(Key key, int line, List<Given> values) {
     }
 
     /**
-     * That of an option on the command line.
+     * Returns the setting of an option on the command line.
      *
      * @throws WrongSettingException without the text, which may be a secret, if a value lacks its name
      */

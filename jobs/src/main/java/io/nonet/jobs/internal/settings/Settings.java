@@ -17,7 +17,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The values that a user has given for keys. A method that returns one as a type throws a {@link WrongSettingException} if it is none.
+ * The values that the user has given for options ({@link Key}), on the command line or in {@code nonet.yaml}. A method that returns one as
+ * a type throws a {@link WrongSettingException} if it is none.
  *
  * @param byName only those that have values
  */
@@ -32,7 +33,7 @@ public record Settings(Map<String, Setting> byName) {
         return byName.values();
     }
 
-    /** With these on top: lists and mappings add to those that it has, and all else replaces them. */
+    /** Returns a copy with these on top: lists and mappings add to those that it has, and all else replaces them. */
     public Settings with(Collection<Setting> particular) {
         Map<String, Setting> all = new HashMap<>(byName);
         particular.forEach(one -> all.merge(one.key().name(), one, (general, own) -> own.over(general)));
@@ -48,7 +49,7 @@ public record Settings(Map<String, Setting> byName) {
         return with(keys.stream().map(key -> Setting.of(key, List.of())).toList());
     }
 
-    /** With a text in place of each value that is in the environment or in a file. */
+    /** Returns a copy with a text in place of each value that is in the environment or in a file. */
     public Settings resolved(BiFunction<Setting, Given, String> text) {
         Map<String, Setting> all = new HashMap<>(byName);
         all.replaceAll((name, setting) -> new Setting(
@@ -66,7 +67,7 @@ public record Settings(Map<String, Setting> byName) {
         return byName.containsKey(key.name());
     }
 
-    /** For a flag, or a key that takes {@code false} in place of a text. */
+    /** Whether a flag is on, or a key that takes {@code false} in place of a text. */
     public boolean isOn(Key key) {
         return text(key).filter(text -> !text.equalsIgnoreCase("false")).isPresent();
     }
@@ -78,12 +79,12 @@ public record Settings(Map<String, Setting> byName) {
                 .toList();
     }
 
-    /** Without those that are not {@linkplain #resolved resolved}. */
+    /** Returns a key's values without those that are not {@linkplain #resolved resolved}. */
     public List<String> texts(Key key) {
         return values(key).stream().map(Given::text).toList();
     }
 
-    /** With commas between several. */
+    /** Returns a key's value, with commas between several. */
     public Optional<String> text(Key key) {
         return texts(key).stream().reduce((some, more) -> some + "," + more);
     }
@@ -132,7 +133,7 @@ public record Settings(Map<String, Setting> byName) {
                         key.wrong("expected one of " + String.join(", ", key.choices()) + ", found '" + text + "'")));
     }
 
-    /** Those of these keys as words of a command line, without the values that may be secret. */
+    /** Returns the values of these keys as words of a command line, without those that may be secret. */
     public List<String> words(List<Key> keys) {
         return keys.stream()
                 .flatMap(key -> Stream.ofNullable(byName.get(key.name())))

@@ -7,13 +7,16 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.TaskBlock;
 
-/** Makes versions of a job in which one group is broken on purpose. Each keeps all that decides how Nomad rolls it out. */
+/**
+ * Makes versions of a job in which one task group is broken on purpose, to test how a bad deployment is handled. Each keeps all that
+ * decides how Nomad rolls it out.
+ */
 public final class BrokenVersions {
     private static final String MISSING_PROGRAM = "/nonet-broken-release";
 
     private BrokenVersions() {}
 
-    /** Its main tasks name a program that does not exist. */
+    /** Returns a version in which the group's main tasks name a program that does not exist. */
     public static JobSpec unstartable(JobSpec spec, GroupBlock group) {
         JobEditor editor = new JobEditor(spec);
         group.tasks().stream().filter(TaskBlock::isMain).forEach(task -> {

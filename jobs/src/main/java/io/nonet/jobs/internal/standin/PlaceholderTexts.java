@@ -2,7 +2,10 @@ package io.nonet.jobs.internal.standin;
 
 import io.nonet.jobs.internal.model.TaskBlock;
 
-/** The words for some of what Nonet makes up. {@code Substitutes} has only these texts, so whoever asks for it needs the same words. */
+/**
+ * The sentences that tell the user which values, images and files Nonet has invented for a job. Results keep only these texts, so code that
+ * looks for an entry must build the same sentence.
+ */
 public final class PlaceholderTexts {
     public static final String HCL1 = "the old parser for HCL 1, which Nomad 1.9 has dropped";
 

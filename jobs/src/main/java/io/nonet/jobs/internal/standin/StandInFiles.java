@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Makes up the files that a task would download, as templates. */
+/**
+ * Replaces the files that a task would download by placeholder files, which it adds as templates. It is for jobs that run with
+ * {@link StandIns} in place of their real programs.
+ */
 final class StandInFiles {
     private final JobEditor editor;
     private final TaskBlock task;

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Changes the networks, addresses and checks of a group that would not lead to its stand-ins. */
+/**
+ * Adapts the networks, addresses and checks of a task group so that they reach its {@link StandIns}, the dummy programs that replace its
+ * real tasks.
+ */
 record StandInNetwork(JobEditor editor, Consumer<String> change) {
     /** Moves some of its ports. */
     void adapt(GroupBlock group) {

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Lets clients stand in for those of another operating system or processor. They get a {@code meta} in place of the attribute. */
+/**
+ * Lets test clients satisfy a job's constraints on another operating system or processor. The constraint then asks for a {@code meta} key
+ * in place of the attribute.
+ */
 final class StandInPlatform {
     private static final boolean IS_ARM = System.getProperty("os.arch", "").matches("aarch64|arm64");
 

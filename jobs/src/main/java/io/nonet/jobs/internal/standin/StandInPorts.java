@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** On which ports the stand-ins of a group listen. A job file does not always say which task has a port, so each gets the likeliest. */
+/**
+ * Chooses the ports on which a group's {@link StandIns} listen, the dummy programs that replace its real tasks. A job file does not always
+ * say which task has a port, so each gets the likeliest.
+ */
 final class StandInPorts {
     private final GroupBlock group;
     /** The tasks that do not end by themselves. */

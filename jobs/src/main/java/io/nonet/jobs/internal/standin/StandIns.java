@@ -31,7 +31,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Replaces the image or program of each task by the script {@code stand-in}, and leaves out what only the real one needs. */
+/**
+ * Replaces the image or program of each task by a dummy, the script {@code stand-in}, so that a job file can be tested without the real
+ * application. It also removes the settings that only the real application needs.
+ */
 public final class StandIns {
     public static final String IMAGE = "nonet-stand-in:1";
 
@@ -43,13 +46,13 @@ public final class StandIns {
     private static final Duration SHORTEST_SCRIPT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Set<String> CONTAINER_DRIVERS = Set.of("docker", "podman", "containerd-driver");
-    /** Those that decide how a container is reached, and what it mounts. */
+    /** The settings that decide how a container is reached, and what it mounts. */
     private static final List<String> KEPT_SETTINGS =
             List.of("ports", "port_map", "network_mode", "volumes", "mount", "mounts", "labels");
 
     private static final int MHZ_PER_CORE = 2000;
     private static final int LARGEST_DISK = 2000;
-    /** Those of the driver that say what runs, or have a line of their own. */
+    /** The settings of the driver that say what runs, or have a line of their own. */
     private static final Set<String> REPLACED_SETTINGS =
             Set.of("image", "command", "args", "entrypoint", "privileged", "cap_add");
 
@@ -267,7 +270,10 @@ public final class StandIns {
         ports.forEach(arguments::add);
     }
 
-    /** Without drivers of volumes, and without propagation, which the mounts of a node do not allow. Returns what its blocks still bind. */
+    /**
+     * Rewrites a task's mounts without drivers of volumes, and without propagation, which the mounts of a node do not allow. Returns what
+     * its blocks still bind.
+     */
     private List<String> mountPlainly(TaskBlock task, Consumer<String> change) {
         List<String> bound = new ArrayList<>();
         task.mounts().forEach(mount -> mount.block().map(editor::at).ifPresent(json -> {
@@ -289,7 +295,7 @@ public final class StandIns {
         return bound;
     }
 
-    /** Its own, and the usual ones unless a template sends them. */
+    /** Returns the task's own stop signal, and the usual ones unless a template sends them. */
     static String stopSignals(TaskBlock task) {
         Set<String> signals = new TreeSet<>(List.of("SIGINT", "SIGTERM"));
         task.templates()

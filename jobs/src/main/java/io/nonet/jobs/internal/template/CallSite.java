@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A call in a template's text, and what the template takes from its answer. Changes only while the template is read. */
+/** A function call in a task's template, and the fields that the template reads from its result. Changes only while the template is read. */
 final class CallSite {
     /** By {@code funcMap} in {@code template/template.go} of consul-template. */
     private static final Map<Source, List<String>> FUNCTIONS = Map.of(
@@ -33,10 +33,10 @@ final class CallSite {
             Source.NOMAD_OTHER, List.of("nomadServices", "nomadVarExists", "nomadVarList", "nomadVarListSafe"),
             Source.VAULT, List.of("secret", "secrets", "pkiCert"));
 
-    /** Those of {@code NomadVarItems}, which hide items of the same names. */
+    /** The methods of {@code NomadVarItems}, which hide items of the same names. */
     private static final Set<String> METHODS = Set.of("Keys", "Values", "Tuples", "Metadata", "Parent", "ItemsMap");
 
-    /** In place of a field's name, for the elements of a loop. */
+    /** This stands in place of a field's name, for the elements of a loop. */
     static final String ELEMENT = TemplateData.PLACEHOLDER;
 
     final Source source;

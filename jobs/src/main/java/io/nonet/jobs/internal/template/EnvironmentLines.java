@@ -40,7 +40,7 @@ final class EnvironmentLines {
             + " `(?im)^(?:[^=\\n]*placeholde[^=\\n]*|[^=\\n]*placeholder/.*|\\x7b\\x7d *|map\\[\\]|<nil>)$` `" + NAME
             + "$0`";
 
-    /** In place of each character of an action. */
+    /** This stands in place of each character of an action. */
     private static final char MASK = '\0';
 
     private final String text;

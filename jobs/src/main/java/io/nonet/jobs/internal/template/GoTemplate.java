@@ -60,7 +60,7 @@ public final class GoTemplate {
     }
 
     /**
-     * The same, but if it sets the task's variables, each placeholder that would be a line without a name gets one.
+     * Returns a copy in which each placeholder that would be a line without a name gets one, if the template sets the task's variables.
      *
      * @param isMadeUp whether the start of a line of the text, up to an equals sign, comes from a placeholder in the job file
      */
@@ -84,7 +84,7 @@ public final class GoTemplate {
                         + " of its text lacks an equals sign or a closing quotation mark");
     }
 
-    /** In their order; each after those in its arguments. */
+    /** Returns the calls in their order, each after those in its arguments. */
     public List<TemplateCall> calls() {
         return sites.stream().map(CallSite::call).toList();
     }

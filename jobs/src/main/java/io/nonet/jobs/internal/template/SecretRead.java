@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 
 /** One call of {@code secret}, {@code secrets} or {@code pkiCert} in a template, and what the template takes from its answer. */
 public final class SecretRead {
-    /** In a path, for a part that only the running template knows. */
+    /** This stands in a path for a part that only the running template knows. */
     public static final String UNKNOWN = TemplateCall.UNKNOWN;
 
     private static final Pattern OTHER_ENGINE = Pattern.compile(
             "(?:pki|transit|totp)(?:[-_][^/]*)?/.*|(?!kv|secret).*/(?:creds|static-creds?|sts|issue|issuer|sign|cert)/.+");
 
-    /** Without slashes at its ends, and without a query. */
+    /** The path, without slashes at its ends, and without a query. */
     public final String path;
 
     /** Whether the template makes the call whatever its other data is. */

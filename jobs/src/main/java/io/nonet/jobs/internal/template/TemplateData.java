@@ -22,12 +22,12 @@ public final class TemplateData {
 
     private TemplateData() {}
 
-    /** Those with a known path that their template waits for. */
+    /** Returns the keys and variables with a known path that their template waits for. */
     public static TemplateData of(List<GoTemplate> templates) {
         return of(templates, false);
     }
 
-    /** Those with a known path that a template can do without, since it tests them or lists what there is. */
+    /** Returns the keys and variables with a known path that a template can do without, since it tests them or lists what there is. */
     public static TemplateData optionalIn(GoTemplate template) {
         return of(List.of(template), true);
     }
@@ -39,7 +39,7 @@ public final class TemplateData {
         return data;
     }
 
-    /** Its keys, and one below each of its prefixes. */
+    /** Returns its keys, and one below each of its prefixes. */
     public List<String> allKeys() {
         return Stream.concat(keys.keySet().stream(), prefixes.values().stream()).toList();
     }
@@ -71,7 +71,7 @@ public final class TemplateData {
         }
     }
 
-    /** Of two values that uses of the same data accept, the one that says more. */
+    /** Returns the more specific of two values that uses of the same data accept. */
     static String typed(String one, String other) {
         return one.equals(PLACEHOLDER) ? other : one;
     }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** Finds the errors for which Go's parser refuses a template, as far as they are certain. It says nothing of the arguments of functions. */
 public final class TemplateSyntax {
-    /** Those of Go, and of {@code funcMap} in consul-template 0.42, without Sprig's. */
+    /** The functions of Go, and of {@code funcMap} in consul-template 0.42, without Sprig's. */
     public static final List<String> FUNCTIONS = List.of("""
             add and base64Decode base64Encode base64URLDecode base64URLEncode byKey byMeta byPort byTag caLeaf caRoots call connect
             contains containsAll containsAny containsNone containsNotAll datacenters divide env envOrDefault eq executeTemplate
@@ -82,7 +82,7 @@ public final class TemplateSyntax {
         return List.copyOf(functions);
     }
 
-    /** Those that the default version of Nomad lacks, with the versions that have them. */
+    /** Returns the functions that the default version of Nomad lacks, with the versions that have them. */
     public Map<String, VersionRange> newerFunctions() {
         Map<String, VersionRange> found = new TreeMap<>();
         functions.stream()

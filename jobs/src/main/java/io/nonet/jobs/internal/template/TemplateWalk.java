@@ -22,15 +22,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Parses the actions of a template in their order, and follows texts and answers through blocks, variables, pipes and {@code index}. It
- * visits each branch and each loop once.
+ * Parses the actions of a task's Go template in order, and tracks strings and the results of calls through blocks, variables, pipes and
+ * {@code index}. It visits each branch and each loop once.
  */
 final class TemplateWalk {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
     private static final Set<String> BLOCKS = Set.of("with", "if", "range", "define", "block");
     private static final Value UNKNOWN = new Text(TemplateCall.UNKNOWN);
 
-    /** For parentheses, and for the fields of an answer. */
+    /** The limit of nesting for parentheses, and for the fields of an answer. */
     private static final int DEEPEST = 50;
 
     private sealed interface Value {}

@@ -24,7 +24,7 @@ public final class Hidden<T> {
     }
 
     /**
-     * Its value.
+     * Returns its value.
      *
      * @throws IllegalStateException if it is {@link #absent}
      */

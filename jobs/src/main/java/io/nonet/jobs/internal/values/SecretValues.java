@@ -35,7 +35,7 @@ public final class SecretValues {
     private static final Set<String> COMMON_WORDS = Set.of(
             "nomad", "consul", "vault", "nonet", "node", "client", "server", "agent", "docker", "secret", "test",
             "true", "false", "null");
-    /** Such as {@code info}, {@code eu-west}, {@code 8080}, {@code v1.2.3} and {@code 500ms}. */
+    /** It matches texts such as {@code info}, {@code eu-west}, {@code 8080}, {@code v1.2.3} and {@code 500ms}. */
     private static final Pattern WORD_OR_NUMBER = Pattern.compile(
             "[/_.-]*(\\p{Lu}?[\\p{Ll} /_.-]*|[\\p{Lu} _-]*)|v?[\\d.,:/ -]+(%|ms|[smhd]|[kKmMgG]i?[bB]?)?");
 

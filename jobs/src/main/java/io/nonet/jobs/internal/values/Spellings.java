@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The ways in which Nomad, Nonet and common programs print a text again. */
+/** Lists the quoted and escaped forms in which Nomad, Nonet and common programs may print a secret, so that each can be redacted. */
 final class Spellings {
     /** {@code \c} ends the output. */
     private static final Pattern ECHO_ESCAPE = Pattern.compile("(?s)\\\\([abfnrtv\\\\]|c.*)");

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** Secrets engines of a Vault, and where a path leads in them. */
 public final class Engines {
-    /** In place of a version, for an engine that is not of type key-value. */
+    /** This stands in place of a version, for an engine that is not of type key-value. */
     private static final int OTHER = -1;
 
     /** By the path at which each is mounted. */
@@ -23,12 +23,12 @@ public final class Engines {
      * @param name its path within the engine
      */
     public record Secret(String mount, int version, String name) {
-        /** Its path in the API, and in policies. */
+        /** Returns its path in the API, and in policies. */
         public String path() {
             return mount + (version == 2 ? "/data/" : "/") + name;
         }
 
-        /** Its keys and values; empty if it does not exist. */
+        /** Returns its keys and values; empty if it does not exist. */
         public Optional<ObjectNode> read(VaultClient vault) {
             return vault.read(path())
                     .map(data -> version == 2 ? data.path("data") : data)
@@ -40,7 +40,7 @@ public final class Engines {
             vault.write(path(), version == 2 ? Map.of("data", values) : values);
         }
 
-        /** Its path for {@code vault kv} and {@code --secret}. */
+        /** Returns its path for {@code vault kv} and {@code --secret}. */
         @Override
         public String toString() {
             return mount + "/" + name;

@@ -31,7 +31,7 @@ public record ClusterChoice(
             "N",
             "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as fit the processors and memory of this computer; 1 with --check. For the jobs of nonet.yaml, also how many are started at once.");
 
-    /** That of some settings. Throws a {@link WrongSettingException} if they do not go together. */
+    /** Returns the choice of some settings. Throws a {@link WrongSettingException} if they do not go together. */
     public static ClusterChoice of(Host host, Frontend frontend, Settings settings, TopologyChoice choice) {
         JobCluster fitting = new JobCluster(host, settings, choice);
         Optional<Integer> parallel = parallel(settings);
@@ -50,7 +50,7 @@ public record ClusterChoice(
         return new ClusterChoice(topology, running, false, parallel, fitting);
     }
 
-    /** The same trial on a cluster that the command has launched for it. */
+    /** Returns a copy for a cluster that the command has launched for the trial. */
     public ClusterChoice launchedAs(Topology topology) {
         return new ClusterChoice(topology, Optional.of(topology.name()), true, parallel, fitting);
     }

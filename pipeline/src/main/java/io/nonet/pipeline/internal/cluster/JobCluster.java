@@ -25,7 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Fits the cluster that the user has chosen to jobs. */
+/** Adapts the cluster that the user has chosen, so that the jobs can be placed on it. */
 public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     public static final Key ALLOW_PRIVILEGED = Key.flag(
             "allow-privileged",

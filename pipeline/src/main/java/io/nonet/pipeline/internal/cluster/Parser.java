@@ -45,7 +45,7 @@ public final class Parser implements AutoCloseable {
         return readEach(SharedVariables.declare(files), base, withBatchJobs);
     }
 
-    /** The same for files that know which of their variables are for others. */
+    /** Reads files that know which of their variables are for others. */
     public List<AdaptedJob> readEach(List<JobFile> files, Topology base, boolean withBatchJobs) {
         List<AdaptedJob> jobs = files.stream().map(file -> read(file, base)).toList();
         jobs.forEach(job -> job.requireArtifactsUsed(jobs));

@@ -113,12 +113,12 @@ public final class TopologyChoice {
         this.binaries = settings.text(BINARIES);
     }
 
-    /** That of other settings. Unless those have a {@code --config} of their own, they use this one's file. */
+    /** Returns the choice of other settings. Unless those have a {@code --config} of their own, they use this one's file. */
     public TopologyChoice with(Settings other) {
         return new TopologyChoice(host, other, Optional.of(this));
     }
 
-    /** Those of {@code nonet.yaml} and {@code nonet.yml} that are in a folder, even as a broken link. The first one counts. */
+    /** Returns those of {@code nonet.yaml} and {@code nonet.yml} that are in a folder, even as a broken link. The first one counts. */
     public static List<Path> defaultFiles(Path folder) {
         return Stream.of("nonet.yaml", "nonet.yml")
                 .map(folder::resolve)
@@ -149,7 +149,7 @@ public final class TopologyChoice {
         return wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, ALLOW, CONNECT, CLIENT_DISKS, VAULT);
     }
 
-    /** Those that choose nodes. */
+    /** Returns the options that choose nodes. */
     public List<String> nodeWords() {
         return wordsOf(LIKE, LAYOUT, NO_CONSUL);
     }
@@ -167,7 +167,7 @@ public final class TopologyChoice {
                         .isPresent();
     }
 
-    /** For a dry run: what becomes of each setting of the user's agents. Empty without their files. */
+    /** Lists for a dry run what becomes of each setting of the user's agents. Empty without their files. */
     public List<String> listing() {
         return inFile().or(() -> derived)
                         .flatMap(each -> TopologyParts.of(each).like())
@@ -209,7 +209,7 @@ public final class TopologyChoice {
         }
     }
 
-    /** For a cluster that runs already: the agents' files are then neither summed up nor validated. */
+    /** Skips the summary and the validation of the agents' files, for a cluster that runs already. */
     public void passOverAgentsFiles() {
         inFile().or(() -> derived)
                 .flatMap(each -> TopologyParts.of(each).like())
@@ -221,7 +221,7 @@ public final class TopologyChoice {
         requireNone(shapeWords(), option);
     }
 
-    /** The same, but leaves {@code --offline} and {@code --allow} to {@link #requireEgress}. */
+    /** Checks that the command line asks for no new cluster, but leaves {@code --offline} and {@code --allow} to {@link #requireEgress}. */
     public void requireAtMostEgressWith(String option) {
         requireNone(wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, CONNECT, CLIENT_DISKS, VAULT), option);
     }
@@ -246,7 +246,7 @@ public final class TopologyChoice {
         return binaries;
     }
 
-    /** For {@code up} on DigitalOcean, where {@code --binaries} takes a word instead of a folder. */
+    /** Ignores the option for {@code up} on DigitalOcean, where {@code --binaries} takes a word instead of a folder. */
     public void ignoreBinaries() {
         binaries = Optional.empty();
     }
@@ -299,7 +299,7 @@ public final class TopologyChoice {
         return usable(withOptions(layout.map(builder::layout).orElse(builder).build()));
     }
 
-    /** The same cluster with the agents' files of another folder. It prints and validates nothing. */
+    /** Returns a copy of this topology with the agents' files of another folder. It prints and validates nothing. */
     public Topology like(Path folder, String name) {
         List<String> values = read().map(found -> TopologyFile.likeVars(
                         found.name(),
@@ -594,7 +594,7 @@ public final class TopologyChoice {
         return withOwnVault(topology);
     }
 
-    /** The same cluster with the program in {@code --binaries}, if it has Vault and there is one. */
+    /** Returns a copy of this topology with the program in {@code --binaries}, if it has Vault and there is one. */
     public Topology withOwnVault(Topology topology) {
         Optional<Path> program = ownVault();
         if (program.isEmpty() || !topology.vault()) {

@@ -5,7 +5,7 @@ import io.nonet.topology.Layout;
 import io.nonet.topology.Versions;
 import java.util.List;
 
-/** The keys of all commands that launch a cluster. {@link TopologyChoice} reads them. */
+/** The options that all commands that launch a cluster share. {@link TopologyChoice} reads them. */
 public final class TopologyKeys {
     public static final Key CONFIG =
             Key.text("config", "FILE", "A topology file (YAML). Default: nonet.yaml in this folder, if there is one.");

@@ -31,7 +31,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * green after an interrupt. If they cannot be written, it prints a message: the results are valid without them. Thread-safe.
  */
 public final class CommandReport implements AutoCloseable {
-    /** For the runs to record the interrupt. One that takes longer is reported as incomplete. */
+    /** The time allowed for the runs to record the interrupt. One that takes longer is reported as incomplete. */
     private static final Duration TO_END = Duration.ofSeconds(10);
 
     private final Host host;
@@ -47,7 +47,7 @@ public final class CommandReport implements AutoCloseable {
         this.handler = new InterruptHandler(signal -> interrupted());
     }
 
-    /** For a command that has long work to do before its first run, during which it may be stopped. */
+    /** Removes the earlier summaries, for a command that has long work to do before its first run, during which it may be stopped. */
     public static void removeEarlier(Host host) {
         for (SummaryFile file : SummaryFile.values()) {
             try {

@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A finding of a job before it has its places, its problem and the entry that accepts it.
+ * A finding about a job while it is being built. It does not yet have its lines in the job file, its problem, or the entry of
+ * {@code nonet.yaml} that accepts it.
  *
  * @param excerpt see {@link JobFinding}
  * @param file the name of its job's file; empty if it is not known
@@ -43,7 +44,7 @@ record Draft(
                 type, kindOf(type), step, reason.text(), Reasons.excerpt(reason), file, blocks, List.of(), List.of());
     }
 
-    /** For one of a trial that belongs to no disturbance. */
+    /** Makes the draft of a trial's finding that belongs to no disturbance. */
     static Draft ofStart(Finding finding) {
         List<Origin> blocks = finding.location().stream()
                 .map(at -> new Origin("", at.file(), at.line()))
@@ -56,7 +57,7 @@ record Draft(
                 Obstacle.of(finding.text()).about(blocks));
     }
 
-    /** For a gap of the whole trial. */
+    /** Makes the draft for a gap of the whole trial. */
     static Draft ofGap(Finding gap) {
         return new Draft(
                 typeOf(gap),
@@ -82,7 +83,7 @@ record Draft(
         return new Draft(type, kindOf(type), tried.disturbance(), text, subject, file, blocks, parts, tried.advice());
     }
 
-    /** For a problem that has not decided the verdict, such as a risk to data. */
+    /** Makes the draft for a problem that has not decided the verdict, such as a risk to data. */
     static Draft warningOf(Problem problem) {
         Finding finding = problem.finding();
         return new Draft(

@@ -59,12 +59,12 @@ record FindingPlaces(
 
     private record Candidate(Evidence evidence, Place place) {}
 
-    /** From the root. */
+    /** Returns the files' paths from the repository's root. */
     List<String> files() {
         return paths.stream().map(this::fromRoot).toList();
     }
 
-    /** For a job whose files or settings cannot be read. */
+    /** Returns only the place in {@code nonet.yaml}, for a job whose files or settings cannot be read. */
     FindingPlaces onlyEntry() {
         return new FindingPlaces(root, folder, List.of(), areTemplates, Optional.of(ofEntry()), changes);
     }

@@ -71,7 +71,7 @@ record JobFindings(
                 .orElse("Fix what was accepted, or exclude the file, with a reason.");
     }
 
-    /** That of a job which Nomad has not seen. If its settings or files cannot be read, the finding is at its entry. */
+    /** Returns the report of a job which Nomad has not seen. If its settings or files cannot be read, the finding is at its entry. */
     JobReport refused(Refusal refusal) {
         if (refusal.type != FindingType.CANNOT_RUN) {
             return refused(refusal.type, Story.reason(refusal));

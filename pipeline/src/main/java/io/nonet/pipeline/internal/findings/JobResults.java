@@ -57,7 +57,7 @@ public final class JobResults {
         this.lastLine = host.clock().instant();
     }
 
-    /** That of the Git repository; the places of findings start there. */
+    /** Returns the root of the Git repository, where the places of findings start. */
     public synchronized Path root() {
         if (root.isEmpty()) {
             root = Optional.of(Changes.root(host.folder()));

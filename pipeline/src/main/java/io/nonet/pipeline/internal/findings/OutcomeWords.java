@@ -10,11 +10,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What all outputs say of a trial as a whole. */
+/** The sentences with which all outputs describe the overall result of {@code nonet try}. */
 public final class OutcomeWords {
     private OutcomeWords() {}
 
-    /** Such as {@code not survived}. */
+    /** Returns a text such as {@code not survived}. */
     public static String result(TrialOutcome outcome) {
         TrialResult result = outcome.result();
         if (result.verdict() == Verdict.FAILED

@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Turns all that keeps a trial from passing into findings, and gives each the problem that it shows. */
+/** Turns everything that keeps a job from passing {@code nonet try} into findings, and links each to the problem that it shows. */
 final class TrialFindings {
     private final List<Accepted> accepted;
     private final List<Draft> drafts = new ArrayList<>();
 
-    /** That of the trial, without the failures that are accepted. */
+    /** The diagnosis of the trial, without the failures that are accepted. */
     final Diagnosis diagnosis;
 
     TrialFindings(TrialResult result, List<Accepted> accepted) {
@@ -62,7 +62,7 @@ final class TrialFindings {
                 .noneMatch(draft -> draft.standsFor(tried.disturbance(), failure)));
     }
 
-    /** In the order of their problems, each of which has at least one. Those without a problem come last. */
+    /** Returns the findings in the order of their problems, each of which has at least one. Those without a problem come last. */
     List<JobFinding> at(FindingPlaces places) {
         List<JobFinding> findings = new ArrayList<>();
         List<Draft> rest = new ArrayList<>(drafts);
@@ -77,7 +77,7 @@ final class TrialFindings {
         return findings;
     }
 
-    /** In the order of the evidence. */
+    /** Returns the drafts in the order of the evidence. */
     private static List<Draft> showing(Problem problem, List<Draft> some) {
         Set<Draft> own = new LinkedHashSet<>();
         for (Evidence seen : problem.evidence()) {

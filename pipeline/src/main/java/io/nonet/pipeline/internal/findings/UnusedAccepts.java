@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Finds the accepted findings that no longer occur. It says so only if this run would have shown them: it has tried all jobs that accept them,
- * deep enough, and as the file says.
+ * Finds the findings that {@code nonet.yaml} accepts although they no longer occur. It says so only if this run would have shown them: it
+ * has tried all jobs that accept them, deep enough, and as the file says.
  *
  * @param jobs all of the file
  * @param given the settings of the command line

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The job files of a fix on the disk, as they were when it began. */
+/** The user's job files on disk as they were when {@code nonet try --fix} began. It makes the diff to the fixed texts, and writes them. */
 public final class FixedFiles {
     private final List<JobFile> files;
     private final Map<Integer, OriginalFile> originals = new HashMap<>();

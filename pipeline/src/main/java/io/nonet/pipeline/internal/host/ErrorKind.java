@@ -14,7 +14,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFileException;
 
-/** What an exception says about a run. */
+/** Classifies an exception by what it means for the result of a run. */
 public enum ErrorKind {
     /** A file or a setting is wrong. */
     WRONG_INPUT,

@@ -53,7 +53,7 @@ public record Host(
         validate(topology);
     }
 
-    /** The same without Vault's, and without a look at the files of {@code --like}. It is enough to read files. */
+    /** Builds the machine images without Vault's, and without a look at the files of {@code --like}. It is enough to read files. */
     public void buildMachineImages(Topology topology) {
         build(topology.toBuilder().vault(false).build());
     }
@@ -78,12 +78,12 @@ public record Host(
         }
     }
 
-    /** The same with the default image, from which all others are built. */
+    /** Starts Docker, and builds the default image, from which all others are built. */
     public void prepare() {
         prepare(false);
     }
 
-    /** The same with the default image and that of the browser. */
+    /** Starts Docker, and builds the default image and that of the browser. */
     public void prepareBrowser() {
         prepare(true);
     }

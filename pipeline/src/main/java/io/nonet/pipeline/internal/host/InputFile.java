@@ -13,7 +13,7 @@ public final class InputFile {
 
     private InputFile() {}
 
-    /** For a search: whoever needs the file says why it cannot be read. */
+    /** Reads a file for a search, and ignores errors. Whoever needs the file says why it cannot be read. */
     public static String textOrNothing(Path file) {
         try {
             return Files.isRegularFile(file) ? text(file) : "";

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files in and below a folder that a checkout of it has, too: not those that Git ignores. Thread-safe. */
+/** Lists the files in and below a folder, except those that Git ignores. Thread-safe. */
 public final class Sources {
     private static final int LARGEST = 1 << 20;
     private static final int DEEPEST = 12;
@@ -44,12 +44,12 @@ public final class Sources {
                         .flatMap(entry -> below(entry, Files.isSymbolicLink(entry.toPath()) ? 0 : depth - 1));
     }
 
-    /** Its path from the root. */
+    /** Returns its path from the root. */
     public String name(Path file) {
         return root.relativize(file).toString();
     }
 
-    /** Those whose path from a folder matches a regular expression. */
+    /** Returns the files whose path from a folder matches a regular expression. */
     public List<Path> in(Path folder, String pattern) {
         Predicate<String> matches = Pattern.compile(pattern).asMatchPredicate();
         return files.stream()

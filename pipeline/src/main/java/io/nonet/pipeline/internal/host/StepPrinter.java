@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Prints the warnings of a timeline, Nonet's help, and what a long wait is for.
+ * Prints the warnings of a timeline, the repairs that Nonet makes, and what a long wait is for.
  *
  * @param withSteps whether it also prints each step that begins
  */

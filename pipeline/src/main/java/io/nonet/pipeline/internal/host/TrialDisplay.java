@@ -11,7 +11,7 @@ public interface TrialDisplay {
     /** Follows the steps of one more cluster, which takes these disturbances. */
     Lane follow(Timeline timeline, List<Disturbance> share);
 
-    /** That of one cluster. */
+    /** The display of one cluster. */
     interface Lane {
         void begins(List<Disturbance> round);
 

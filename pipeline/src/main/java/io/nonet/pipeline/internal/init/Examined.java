@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a job file has shown.
+ * What {@code nonet init} has found out about one job file.
  *
  * @param path from the folder of {@code nonet.yaml}
  * @param finding the type of the obstacles
@@ -43,7 +43,7 @@ record Examined(
                 || rendering.filter(Rendering::hasPlaceholders).isPresent();
     }
 
-    /** Of Nomad, for some of its settings. */
+    /** Returns the version of Nomad that some of its settings need. */
     Optional<String> neededVersion() {
         return Stream.concat(obstacles.stream(), lacks.stream())
                 .flatMap(obstacle -> obstacle.neededNomad().stream())

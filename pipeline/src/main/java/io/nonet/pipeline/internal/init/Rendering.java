@@ -5,7 +5,7 @@ import io.nonet.jobs.internal.render.TemplateLanguage;
 import java.util.List;
 
 /**
- * The keys {@code render} and {@code reads} for some templates.
+ * The values of the keys {@code render} and {@code reads} that {@code nonet init} writes for some job templates.
  *
  * @param reads patterns of the files that feed them
  */

@@ -253,7 +253,7 @@ public final class Survey {
         return families;
     }
 
-    /** That of the files with its endings in its folder, or in that of any role or pack beside its own. Empty beyond the folders. */
+    /** Returns the pattern of the files with its endings in its folder, or in that of any role or pack beside its own. Empty beyond the folders. */
     private Optional<String> pattern(Path file, List<Path> folders) {
         String name = String.valueOf(file.getFileName());
         String files = "*" + name.substring(JobSearch.withoutEndings(name).length());

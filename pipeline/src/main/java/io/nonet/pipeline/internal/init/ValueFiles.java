@@ -28,7 +28,7 @@ record ValueFiles(Sources sources) {
                 .anyMatch(sign -> Files.exists(folder.resolve(sign))));
     }
 
-    /** Those in the folder {@code defaults} or {@code vars} of its role. */
+    /** Returns the files in the folder {@code defaults} or {@code vars} of its role. */
     List<Path> ofRole(Path template, String part) {
         return sources.above(template).stream()
                 .filter(folder -> folder.endsWith("templates"))
@@ -37,7 +37,7 @@ record ValueFiles(Sources sources) {
                 .toList();
     }
 
-    /** Those of the group {@code all} in the nearest inventory, after those of other groups and hosts that have more of these names. */
+    /** Returns the files of the group {@code all} in the nearest inventory, after those of other groups and hosts that have more of these names. */
     List<Path> ofInventory(Path template, Set<String> names) {
         for (Path folder : sources.above(template)) {
             List<Path> files = sources.in(folder, OF_INVENTORY).stream()

@@ -25,7 +25,7 @@ final class CommonClusters {
 
     private CommonClusters() {}
 
-    /** For each topology the one to launch in its place. */
+    /** Returns for each topology the one to launch in its place. */
     static List<Topology> of(List<Topology> own) {
         List<Topology> common = new ArrayList<>();
         List<Integer> numbers = new ArrayList<>();
@@ -62,7 +62,7 @@ final class CommonClusters {
         return places;
     }
 
-    /** Without all that can be merged. */
+    /** Returns a topology without all that can be merged. */
     private static Topology rest(Topology topology) {
         return topology.toBuilder()
                 .vault(false)

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Tells each suspicion and each problem of a trial once, as soon as it is known. Thread-safe. */
+/** Prints each predicted and each confirmed problem of a job once, as soon as {@code nonet try} knows of it. Thread-safe. */
 final class EarlyNews {
     private static final int MOST_SUSPICIONS = 5;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A job that can run, with its cluster.
+ * A parsed job that can run, with the topology that was adapted to it.
  *
  * @param command gives the command line that repeats its trial on a topology
  */
@@ -19,7 +19,7 @@ public record FittedJob(ReadJob job, ParsedJobs parsed, FittedCluster cluster, F
         return job.request();
     }
 
-    /** The same job on a cluster that was launched for it. */
+    /** Returns a copy on a cluster that was launched for the job. */
     public FittedJob launchedAs(Topology topology) {
         return new FittedJob(
                 new ReadJob(job.entry(), job.request(), job.cluster().launchedAs(topology), job.notChecked()),

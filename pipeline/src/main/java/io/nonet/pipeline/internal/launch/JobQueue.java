@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public final class JobQueue {
     /** Two small clusters, or one of the usual size. */
     private static final double NODES_PER_PROCESSOR = 10;
-    /** For a small cluster and its tasks. */
+    /** The memory for a small cluster and its tasks. */
     private static final int MEGABYTES_PER_START = 2000;
 
     private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(30);
@@ -83,7 +83,7 @@ public final class JobQueue {
         work(host, frontend);
     }
 
-    /** Those of the largest groups first. */
+    /** Returns the starts of the largest groups first. */
     private List<Turn> starts(List<FittedJob> jobs) {
         List<FittedJob> open =
                 jobs.stream().filter(job -> job.job().cluster().mayShrink()).toList();

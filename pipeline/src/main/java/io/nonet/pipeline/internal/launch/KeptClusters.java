@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The clusters that one trial leaves for the next. For one thread. */
+/** The running clusters that the trial of one job leaves for the next job to reuse. For one thread. */
 final class KeptClusters {
     private final Path workingDirectory;
     private final List<ReusableCluster> all = new ArrayList<>();

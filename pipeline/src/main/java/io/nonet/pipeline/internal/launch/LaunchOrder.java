@@ -19,7 +19,7 @@ import java.util.function.ToLongFunction;
  * @param atOnce how many launches may run at the same time
  */
 record LaunchOrder(List<List<Disturbance>> shares, int atOnce) {
-    /** For a single cluster. */
+    /** The order for a single cluster. */
     static final LaunchOrder NONE = new LaunchOrder(List.of(), 1);
 
     static LaunchOrder of(List<List<Disturbance>> shares, ToLongFunction<List<Disturbance>> seconds, int processors) {
@@ -30,7 +30,7 @@ record LaunchOrder(List<List<Disturbance>> shares, int atOnce) {
                 Math.max(1, processors / 2));
     }
 
-    /** For one run of the trial. */
+    /** Makes the turns for one run of the trial. */
     Map<List<Disturbance>, Turn> turns() {
         List<Turn> inOrder = new ArrayList<>();
         Map<List<Disturbance>, Turn> turns = new HashMap<>();
@@ -43,7 +43,7 @@ record LaunchOrder(List<List<Disturbance>> shares, int atOnce) {
         return turns;
     }
 
-    /** That of one cluster. */
+    /** The turn of one cluster. */
     record Turn(CountDownLatch begins, CountDownLatch ended) {
         static final Turn AT_ONCE = new Turn(new CountDownLatch(0), new CountDownLatch(0));
 

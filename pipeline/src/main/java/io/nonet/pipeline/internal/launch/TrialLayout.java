@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The clusters of a trial.
+ * Says how many clusters a trial ({@code nonet try}) launches, with which topology, and which disturbances each of them runs.
  *
  * @param shares the disturbances of each
  * @param shape the cluster for some disturbances

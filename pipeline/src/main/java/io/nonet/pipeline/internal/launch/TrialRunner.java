@@ -117,13 +117,13 @@ public final class TrialRunner {
         }
     }
 
-    /** For a changed copy of a file, whose lines and problems are not those of the user's. */
+    /** Returns a runner for a changed copy of a file, whose lines and problems are not those of the user's. */
     public TrialRunner withoutNews() {
         tellsNews = false;
         return this;
     }
 
-    /** For a result that is neither compared with another, nor with accepted findings. */
+    /** Returns a runner for a result that is neither compared with another, nor with accepted findings. */
     public TrialRunner withoutNeedlessRepeats() {
         needsEachResult = false;
         return this;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The things of one kind that a job asks for, in words.
+ * The inputs of one kind that a job asks for, such as Consul keys, and those of them that nobody provides.
  *
  * @param lacking those of them that it runs without, or that Nonet has made up
  */
@@ -63,7 +63,7 @@ record Inputs(List<String> asked, List<String> lacking) {
                         .toList());
     }
 
-    /** The same if it gets these in a way that Nonet does not take. */
+    /** Returns a copy for a job that gets these inputs in a way that Nonet does not take. */
     Inputs with(List<String> given) {
         return new Inputs(
                 asked, lacking.stream().filter(one -> !given.contains(one)).toList());
@@ -92,7 +92,7 @@ record Inputs(List<String> asked, List<String> lacking) {
         return Typos.isSlip(name(thing), name(former)) ? isDropped || wasThere : isDropped && wasThere;
     }
 
-    /** Without the option that gives it. */
+    /** Returns an input's name without the option that gives it. */
     private static String name(String thing) {
         return thing.replaceFirst(" \\(--.*", "");
     }

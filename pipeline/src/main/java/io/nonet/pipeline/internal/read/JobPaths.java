@@ -35,7 +35,7 @@ public final class JobPaths {
         return expand(workingDirectory, given, JobSearch::in, MOST_JOBS);
     }
 
-    /** The same with the job files and their templates in all folders below. */
+    /** Returns the files, and in place of a folder the job files and their templates in all folders below it. */
     public static List<Path> search(Path workingDirectory, List<Path> given) {
         return expand(workingDirectory, given, JobSearch::below, MOST_IN_DRY_RUN);
     }

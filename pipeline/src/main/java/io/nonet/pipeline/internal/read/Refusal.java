@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.read;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** The end of a job before Nomad has seen it. The other jobs go on. */
+/** Signals that one job was rejected before Nomad has parsed it. The other jobs go on. */
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -35,7 +35,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Compares a changed job with its base, so that what Nonet makes up or tolerates does not hide what the change has taken away. */
+/**
+ * Compares a changed job with its version in the base revision, so that Nonet's placeholders and tolerances do not hide something that the
+ * change has removed.
+ */
 public final class Regressions {
     private final Repository repository;
     private final ChangedJobs changed;

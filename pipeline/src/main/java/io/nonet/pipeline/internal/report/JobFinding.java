@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Something that keeps a job of a repository from passing, unless it is accepted.
+ * A problem that {@code nonet try} has found with one job of a repository. It fails the job, unless {@code nonet.yaml} accepts it.
  *
  * @param id stable, such as {@code outage}; {@code docs/findings.md} lists them
  * @param step a disturbance, {@link JobReport#START} or {@link JobReport#DRY_RUN}
@@ -68,7 +68,7 @@ public record JobFinding(
         return JobReport.isDisturbance(step);
     }
 
-    /** Such as {@code outage in lost-client}. */
+    /** Returns a text such as {@code outage in lost-client}. */
     public String title() {
         return id + (isOfDisturbance() && kind != Kind.WARNING ? " in " + step : "");
     }
@@ -82,7 +82,7 @@ public record JobFinding(
         return text.lines().findFirst().orElse("");
     }
 
-    /** Its problem, or else its text and what to change. */
+    /** Returns its problem, or else its text and what to change. */
     public String description() {
         if (problem.isPresent()) {
             String told = ProblemWords.text(

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What became of one job of a repository.
+ * The result of testing one job of a repository with {@code nonet try}.
  *
  * @param files their paths from the root of the repository
  * @param result in words, such as {@code healthy, with stand-ins}
@@ -94,7 +94,7 @@ public record JobReport(
         return status(findings);
     }
 
-    /** That of one of its steps. */
+    /** Returns the status of one of its steps. */
     public Status status(String step) {
         return status(findings(step));
     }

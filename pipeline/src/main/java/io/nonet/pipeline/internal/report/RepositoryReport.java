@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What became of the jobs of a repository.
+ * The results of testing all jobs of a repository with {@code nonet try}.
  *
  * @param jobs the worst first
  * @param notes such as why other jobs were left out
@@ -27,12 +27,12 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
         notes = List.copyOf(notes);
     }
 
-    /** That of the worst job; empty if no job was to be tried. */
+    /** Returns the status of the worst job; empty if no job was to be tried. */
     public Optional<Status> status() {
         return jobs.stream().findFirst().map(JobReport::status);
     }
 
-    /** That of the findings which are not accepted. */
+    /** Returns the verdict of the findings which are not accepted. */
     public Verdict verdict() {
         List<Finding> open = jobs.stream()
                 .flatMap(job -> job.findings().stream())
@@ -61,7 +61,7 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
                 .toList();
     }
 
-    /** Such as {@code 1 job failed, 11 passed}. */
+    /** Returns a text such as {@code 1 job failed, 11 passed}. */
     public String sentence() {
         if (jobs.isEmpty()) {
             return "no job was tried";

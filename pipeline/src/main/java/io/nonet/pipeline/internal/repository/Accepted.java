@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Findings that do not fail a job.
+ * An entry of {@code accept} in {@code nonet.yaml}. It names findings that do not fail a job.
  *
  * @param findings their ids
  * @param against the disturbances; none for all

@@ -136,7 +136,7 @@ final class ChangedInputs {
                                 || (!words.isEmpty() && mayCompute(own, words, one)));
     }
 
-    /** Those in the job file, and the values of its variables. */
+    /** Returns the texts in the job file, and the values of its variables. */
     private static String textsOf(JobEntry job, String hcl) {
         Stream<String> quoted = Stream.concat(
                         Stream.of(hcl),
@@ -184,7 +184,7 @@ final class ChangedInputs {
         }
     }
 
-    /** Also if it is a folder with a changed file, is in a changed submodule, or is a link to any of that. */
+    /** Whether a path has changed, which also holds if it is a folder with a changed file, is in a changed submodule, or is a link to any of that. */
     boolean isChanged(Path path) {
         return namesOf(path).stream()
                 .anyMatch(name -> changed.stream().anyMatch(one -> one.startsWith(name) || name.startsWith(one)));

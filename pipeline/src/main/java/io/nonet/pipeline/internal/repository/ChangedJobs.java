@@ -64,7 +64,7 @@ public final class ChangedJobs {
         return terraform;
     }
 
-    /** Those of these jobs of the file, which may have got more settings. */
+    /** Returns the affected ones among these jobs of the file, which may have got more settings. */
     public List<JobEntry> among(List<JobEntry> jobs) {
         Set<String> asBefore = describedAsBefore();
         return jobs.stream()
@@ -102,7 +102,7 @@ public final class ChangedJobs {
                 .anyMatch(path -> !job.files().contains(path) && changed.contains(path));
     }
 
-    /** Else nobody knows what it reads, and its job says what is wrong. */
+    /** Whether a job's files can be read. If not, nobody knows what it reads, and its own result says what is wrong. */
     private static boolean canBeRead(JobEntry job) {
         try {
             job.files().forEach(InputFile::text);
@@ -124,7 +124,7 @@ public final class ChangedJobs {
                 .isPresent());
     }
 
-    /** Its entry before the changes, also under another name; empty if it had none. */
+    /** Returns its entry before the changes, also under another name; empty if it had none. */
     public Optional<JobEntry> before(JobEntry job) {
         List<JobEntry> entries = old.map(JobsFile::jobs).orElse(List.of());
         Set<String> names = file.jobs().stream().map(JobEntry::name).collect(Collectors.toSet());

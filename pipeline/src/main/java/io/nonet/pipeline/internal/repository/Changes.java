@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a working tree differs from the commit at which it has left a revision. Files that Git does not track yet count, too. */
+/** The files in which a Git working tree differs from its merge base with a revision. Files that Git does not track yet count, too. */
 public final class Changes {
     private static final Pattern HUNK = Pattern.compile("@@ -\\S+ \\+(\\d+)");
     private static final Pattern NO_SETTING = Pattern.compile("[+-]\\s*(#.*|//.*)?\\s*");
@@ -34,7 +34,7 @@ public final class Changes {
     private final String base;
     private final Set<Path> files = new LinkedHashSet<>();
 
-    /** Those that the base does not have. */
+    /** The files that the base does not have. */
     private final Set<Path> added = new HashSet<>();
 
     /** The old paths of moved files, by their new ones. */
@@ -157,7 +157,7 @@ public final class Changes {
         return new Changes(git, git.run("merge-base", commit, "HEAD").line().orElse(commit));
     }
 
-    /** Those that are not committed; empty if Git cannot tell. */
+    /** Returns the changes that are not committed; empty if Git cannot tell. */
     public static Optional<Changes> uncommitted(Path folder) {
         try {
             return Optional.of(since(folder, "HEAD"));

@@ -164,7 +164,7 @@ public final class DroppedJobs {
         return other.hasJobOf(old) || (deletion.added().contains(other.path()) && other.resembles(old));
     }
 
-    /** In commits. */
+    /** Returns a path's age in commits. */
     private long age(Path path) {
         return history.stream()
                 .takeWhile(commit -> !commit.added().contains(path))

@@ -36,7 +36,7 @@ public record JobEntry(
         accepted = List.copyOf(accepted);
     }
 
-    /** With these settings on top of its own. */
+    /** Returns a copy with these settings on top of its own. */
     public JobEntry with(Collection<Setting> particular) {
         return new JobEntry(name, line, files, render, reads, accepted, settings.with(particular));
     }
@@ -55,12 +55,12 @@ public record JobEntry(
         return new JobEntry(name, line, files, render, reads, gaps, settings);
     }
 
-    /** The same settings for another job. */
+    /** Returns these settings for another job. */
     public JobEntry as(String otherName, List<Path> otherFiles) {
         return new JobEntry(otherName, line, otherFiles, render, reads, accepted, settings);
     }
 
-    /** The same job with other values, by this command and from these files. */
+    /** Returns this job with other values, which this command renders from these files. */
     JobEntry variant(String values, Optional<String> command, List<String> moreReads) {
         return new JobEntry(
                 name + " with " + values,
@@ -73,7 +73,7 @@ public record JobEntry(
     }
 
     /**
-     * Its settings with the values that they take from the environment and from files.
+     * Returns its settings with the values that they take from the environment and from files.
      *
      * @throws JobFileException if a variable is not set
      * @throws WrongFileException if a file cannot be read

@@ -19,7 +19,7 @@ public final class JobSearch {
     private static final int DEEPEST = 12;
     /** How much of a file counts. */
     private static final int READ = 1 << 20;
-    /** The same if its name is not that of a job file. */
+    /** How much of a file counts if its name is not that of a job file. */
     private static final int READ_OF_OTHERS = 16 << 10;
 
     private static final String ENDINGS = "nomad|nmd|hcl2?|json|job";
@@ -40,7 +40,7 @@ public final class JobSearch {
 
     private JobSearch() {}
 
-    /** Those directly in a folder. Templates only if there is nothing else: the rendered files often lie beside them. */
+    /** Returns the job files directly in a folder. Templates only if there is nothing else: the rendered files often lie beside them. */
     public static List<Path> in(Path folder) {
         List<Path> files = found(folder, 1, file -> isJobFile(file, false));
         return files.isEmpty() ? found(folder, 1, file -> isJobFile(file, true)) : files;

@@ -69,12 +69,12 @@ public record JobsFile(
         }
     }
 
-    /** From which its paths start. */
+    /** Returns the folder from which its paths start. */
     public Path folder() {
         return requireNonNull(path.getParent());
     }
 
-    /** The same file if it had this text. */
+    /** Returns this file as it would be with this text. */
     JobsFile withText(String text) {
         JobsReader read = new JobsReader(name, text, folder(), keys);
         Set<Path> taken =

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The single reasons why a job cannot run, so that accepting one error does not accept the next. */
+/** Splits the error of a job that cannot run into its single reasons, so that accepting one in {@code nonet.yaml} does not accept the next. */
 public final class Reasons {
     /** How Nomad's parser begins an error, such as {@code web.nomad:4,3-9: }. */
     private static final Pattern PLACE = Pattern.compile(":\\d+,\\d[\\d,-]*: ");
@@ -31,7 +31,7 @@ public final class Reasons {
         return isOne ? List.of(whole) : reasons;
     }
 
-    /** Its parts, or else each error of Nomad's parser. Other lines stay with the error before them, or with the first. */
+    /** Returns its parts, or else each error of Nomad's parser. Other lines stay with the error before them, or with the first. */
     public static List<Obstacle> of(Obstacle whole) {
         if (!whole.parts().isEmpty()) {
             return whole.parts();

@@ -58,7 +58,7 @@ public final class Render {
         return run(command, folder, template, System.getenv());
     }
 
-    /** The same with no other variables than these. */
+    /** Works like the overload above, but with no other variables than these. */
     public static JobFile run(String command, Path folder, String template, Map<String, String> environment) {
         // Files, and no pipes: those would stay open for as long as a program runs that it has left in the background.
         try (TemporaryFolder outputs = new TemporaryFolder("nonet-render")) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The part of the jobs that one of several machines tries.
+ * The part of a repository's jobs that one of several CI machines tests.
  *
  * @param number counted from 1
  */

@@ -62,7 +62,7 @@ final class VariableFiles {
         return job.render().filter(Recipe::isOfPack).isPresent();
     }
 
-    /** In place of those of its own files that set nothing else, which are for another environment. */
+    /** Returns the job with a file of variables in place of those of its own that set nothing else, which are for another environment. */
     private static JobEntry with(JobEntry job, Path file, List<String> names) {
         Stream<Path> kept = job.settings().paths(InputKeys.VAR_FILE).stream()
                 .filter(own -> !names.containsAll(namesIn(InputFile.textOrNothing(own))));

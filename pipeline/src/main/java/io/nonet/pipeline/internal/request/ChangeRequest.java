@@ -35,7 +35,7 @@ public record ChangeRequest(Path folder, Settings settings) {
 
     private static final String VERSIONS = "(?i)(consul|nomad)=[^,]*(,(consul|nomad)=[^,]*)?";
 
-    /** The same in the words of a command line that works in any folder. */
+    /** Returns the request as the words of a command line that works in any folder. */
     public List<String> words() {
         return Stream.concat(
                         settings.texts(TO).stream()

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The keys that say what a trial does. {@link RequestReader} reads them. */
+/** The options that say what {@code nonet try} does. {@link RequestReader} reads them. */
 public final class TrialKeys {
     public static final Key AGAINST = Key.joined(
                     "against",
@@ -101,7 +101,7 @@ public final class TrialKeys {
     /** They do nothing unless a job is disturbed. */
     public static final List<Key> NEED_DISTURBANCE = List.of(CHECK, REQUEST, RECORDS, THROUGH, FROM);
 
-    /** Those of a job, without the keys that choose its topology. */
+    /** The keys of a job, without the keys that choose its topology. */
     public static final List<Key> OF_JOB = Stream.of(
                     List.of(
                             AGAINST,
@@ -125,7 +125,7 @@ public final class TrialKeys {
             .flatMap(List::stream)
             .toList();
 
-    /** Those that a job can have in {@code nonet.yaml}. */
+    /** The keys that a job can have in {@code nonet.yaml}. */
     public static final List<Key> IN_FILE = Stream.concat(
                     OF_JOB.stream(), TopologyKeys.ALL.stream().filter(key -> !key.equals(TopologyKeys.NO_CONFIG)))
             .toList();

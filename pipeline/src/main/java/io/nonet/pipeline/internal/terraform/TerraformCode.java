@@ -56,7 +56,7 @@ public final class TerraformCode {
      */
     public record Resource(String name, List<Path> files, Map<String, Optional<String>> variables) {}
 
-    /** Those of each use, by its own module and by each that calls this directly, in each environment. */
+    /** Returns the calls of each use, by its own module and by each that calls this directly, in each environment. */
     public List<Call> calls(Path template) {
         List<Call> calls = new ArrayList<>();
         String key = keyOf(template);

@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the texts of a folder into those that agents may read. It is the way into this package. */
+/**
+ * Renders the Ansible, Terraform and shell templates in the user's configuration folder ({@code --like}) into the texts that agents would
+ * read. It is the entry point of this package.
+ */
 public final class AgentTexts {
     private static final String TEMPLATE_ENDING = "\\.(j2|jinja2?|tpl|tmpl|tftpl|template|erb|epp|in)$";
     private static final Pattern OF_SETTINGS =

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Computes an expression of Jinja or Terraform while it reads it. Whatever it does not understand is unknown. */
+/** Parses and evaluates an expression of Jinja or Terraform in one pass. Whatever it does not understand evaluates to an unknown value. */
 final class Expression {
     private static final String SIGNS = "|\\d++(?:\\.\\d++)?|[=!<>]=|&&|\\|\\||//|\\S)";
     private static final Pattern OF_JINJA = Pattern.compile("\\s*+([A-Za-z_]\\w*+" + SIGNS);
@@ -63,7 +63,7 @@ final class Expression {
         return new Expression(code, language, scope, false).whole();
     }
 
-    /** The same for one of which only its truth counts, which {@link Values#holds} tells. */
+    /** Evaluates an expression of which only its truth counts, which {@link Values#holds} tells. */
     static JsonNode condition(String code, Language language, Scope scope) {
         JsonNode value = new Expression(code, language, scope, true).whole();
         return language == Language.TERRAFORM ? TerraformValues.condition(value) : value;

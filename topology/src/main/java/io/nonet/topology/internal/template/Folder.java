@@ -18,7 +18,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The texts of the user's folder. A path has slashes, and that of a folder ends with one, unless it is empty. Not thread-safe. */
+/**
+ * The files of the user's configuration folder ({@code --like}), held in memory as texts. A path has slashes, and that of a folder ends
+ * with one, unless it is empty. Not thread-safe.
+ */
 final class Folder {
     private final SortedMap<String, String> texts;
     private final Map<String, JsonNode> yaml = new HashMap<>();

@@ -39,7 +39,7 @@ final class GivenValues {
         return byKind.keySet().stream().filter(kind -> !kind.isEmpty()).toList();
     }
 
-    /** Those of a machine that is of these kinds. */
+    /** Returns the values of a machine that is of these kinds. */
     Map<String, JsonNode> of(List<String> kinds) {
         Map<String, JsonNode> values = new HashMap<>(byKind.getOrDefault("", Map.of()));
         kinds.forEach(kind -> values.putAll(byKind.getOrDefault(kind, Map.of())));

@@ -16,7 +16,10 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** The files of settings that playbooks leave on one host. A task that may write an agent's file is followed, or else refused. Not thread-safe. */
+/**
+ * Simulates the Ansible tasks that write configuration files on one host, and keeps the resulting files. A task that may write an agent's
+ * file is either simulated or refused. Not thread-safe.
+ */
 final class HostFiles {
     /** Any other module that has a path may write there. */
     private static final Pattern READING = Pattern.compile("stat|slurp|fetch|find|wait_for|acl|archive|debug|assert");

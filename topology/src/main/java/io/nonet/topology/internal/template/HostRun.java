@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Follows playbooks for one host, and hands the tasks that may touch files to {@link HostFiles}. It runs no task. Not thread-safe. */
+/** Walks through Ansible playbooks for one host, and hands the tasks that may touch files to {@link HostFiles}. It runs no task. Not thread-safe. */
 final class HostRun {
     private static final Pattern OF_AN_AGENT =
             Pattern.compile("(?i)(.*[-_./])?(consul|nomad)([-_](server|client|agent|cluster|role|config\\w*+)s?)?");
@@ -52,7 +52,7 @@ final class HostRun {
         final List<JsonNode> ofRoles = new ArrayList<>();
         final Set<List<JsonNode>> rolesRun = new HashSet<>();
         final List<Runnable> handlers = new ArrayList<>();
-        /** Those under which it has not ended. */
+        /** The unknown conditions under which the run has not ended. */
         final Set<String> conditions = new TreeSet<>();
 
         boolean hasEnded;

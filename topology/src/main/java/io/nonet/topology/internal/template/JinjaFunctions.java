@@ -45,7 +45,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         return index < arguments.size() ? arguments.get(index) : NullNode.getInstance();
     }
 
-    /** Such as {@code replace/2}, or {@code map/0 attribute}. */
+    /** Returns a function's name with its arguments, such as {@code replace/2} or {@code map/0 attribute}. */
     private String signature(String name) {
         return name + "/" + arguments.size()
                 + named.keySet().stream().sorted().map(" "::concat).collect(Collectors.joining());

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Does what Ansible's {@code lineinfile}, {@code blockinfile} and {@code replace} do to a file.
+ * Applies Ansible's modules {@code lineinfile}, {@code blockinfile} and {@code replace} to the lines of a file in memory.
  *
  * @param number that of new lines; if it is 0, they get that of the line in their place
  */

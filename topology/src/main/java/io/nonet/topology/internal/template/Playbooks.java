@@ -166,7 +166,7 @@ final class Playbooks {
         }
     }
 
-    /** Those that the user has named, or else each that no other one imports. A list of several is run as one. */
+    /** Returns the playbooks that the user has named, or else each that no other one imports. A list of several is run as one. */
     private List<List<String>> starts() {
         JsonNode named = given.of(List.of()).get(PLAYBOOK);
         if (named != null) {

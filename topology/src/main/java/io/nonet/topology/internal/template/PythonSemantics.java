@@ -18,7 +18,10 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How the values of Jinja are printed, compared and computed with. What Python would refuse is unknown. */
+/**
+ * Prints, compares and calculates with the values of a Jinja template as Python does. An operation that Python would refuse gives an
+ * unknown value.
+ */
 final class PythonSemantics {
     /** The marks of a placeholder stay. */
     private static final Pattern NOT_ASCII = Pattern.compile("[^ -~\\u01C1-\\u01C3]");
@@ -149,7 +152,7 @@ final class PythonSemantics {
         return areWhole && !sign.equals("/") ? Values.number((long) result) : new DoubleNode(result);
     }
 
-    /** For exact values. True is 1, and a text is no number. */
+    /** Whether two exactly known values are equal. True is 1, and a text is no number. */
     static boolean areEqual(JsonNode one, JsonNode other) {
         if ((one.isNumber() || one.isBoolean()) && (other.isNumber() || other.isBoolean())) {
             return one.asDouble() == other.asDouble();

@@ -29,7 +29,7 @@ final class Scope {
 
     /** The variables whose default was taken. */
     final Set<String> unset = new TreeSet<>();
-    /** Those that the template sets itself. */
+    /** The variables that the template sets itself. */
     final Map<String, JsonNode> own = new HashMap<>();
 
     final Source source;

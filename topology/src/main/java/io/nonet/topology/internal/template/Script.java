@@ -13,7 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Finds the files within a text: the heredocs and {@code echo}s of a shell, also within another file, and the files of cloud-init. Not thread-safe. */
+/**
+ * Extracts the files that a script would write: from the heredocs and {@code echo} commands of a shell script, even one embedded in another
+ * file, and from cloud-init. Not thread-safe.
+ */
 final class Script {
     private static final Pattern HEREDOC = Pattern.compile("(?<!<)<<[-~]?+\\s*+\\\\?[\"']?([A-Za-z_][\\w-]*+)");
     private static final Pattern ECHO =
@@ -63,7 +66,7 @@ final class Script {
     }
 
     /**
-     * Those that may be an agent's, with the script's variables filled in.
+     * Returns the files that may be an agent's, with the script's variables filled in.
      *
      * @param edits gets what else the script writes
      */

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the files that a task names. A part is the folder of a role that has such files, such as {@code templates/}. */
+/**
+ * Finds the file that an Ansible task names, in the folders in which Ansible would look. A "part" is the subfolder of a role for such
+ * files, such as {@code templates/}.
+ */
 record SearchPath(Folder folder, TaskPlace place, String playbook) {
     Optional<String> find(String name, String part) {
         return folder.find(name, folders(part));

@@ -14,7 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Fills in a shell's variables, and the words that stand for values. Not thread-safe. */
+/** Expands the variables of a shell script, and the marker words that the script replaces with values. Not thread-safe. */
 final class ShellWords {
     /** Nomad fills in some itself. */
     private static final Pattern VARIABLE = Pattern.compile(
@@ -137,7 +137,10 @@ final class ShellWords {
                         : "$0");
     }
 
-    /** Such as {@code node_class = "NODE_CLASS"}. Other words in capitals are values, such as {@code "EU_WEST"}. */
+    /**
+     * Whether a marker word is the name of its key, as in {@code node_class = "NODE_CLASS"}. Other words in capitals are values, such as
+     * {@code "EU_WEST"}.
+     */
     private static boolean namesItsKey(String word, String key) {
         String last = key.replaceFirst(".*_", "").toUpperCase(Locale.ROOT);
         return word.matches(

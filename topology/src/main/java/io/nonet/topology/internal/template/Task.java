@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A task of a playbook.
+ * One task of an Ansible playbook, with its module and its arguments.
  *
  * @param entry as it is written
  * @param module without its collection

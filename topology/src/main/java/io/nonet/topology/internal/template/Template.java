@@ -18,7 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Fills in a template. Where a condition is unknown, it keeps all branches, and marks their lines. */
+/**
+ * Renders a template in one of the supported languages, such as Jinja or Terraform. Where a condition is unknown, it keeps all branches,
+ * and marks their lines.
+ */
 final class Template {
     private static final Pattern LOOP =
             Pattern.compile("(?s)\\(?(\\w++)(?:\\s*+,\\s*+(\\w++))?\\)?\\s++in\\s++(.*?)(?:\\sif\\s(.*))?");

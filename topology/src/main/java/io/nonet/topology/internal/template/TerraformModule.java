@@ -29,7 +29,7 @@ public record TerraformModule(
             Set.of("source", "version", "count", "for_each", "providers", "depends_on");
     private static final int MOST_STEPS = 10;
 
-    /** With the files of values that Terraform loads by itself, in its order. */
+    /** Reads a module with the files of values that Terraform loads by itself, in its order. */
     static TerraformModule read(Folder all, String folder) {
         List<String> files = all.below(folder, "[^/]*\\.tf").stream()
                 .sorted(Comparator.comparing(file -> Folder.name(file).matches("(.*_)?override\\.tf")))
@@ -61,7 +61,7 @@ public record TerraformModule(
                 .map(source -> Folder.resolveFolder(folder, source.replace("\"", "")));
     }
 
-    /** With the arguments in a block {@code module} of another one. */
+    /** Returns this module with the arguments in a block {@code module} of another one. */
     public TerraformModule calledBy(TerraformModule caller, String block) {
         Map<String, Optional<String>> arguments = new TreeMap<>();
         caller.entriesOf(block).forEach((name, value) -> arguments.put(name, caller.literal(value)));

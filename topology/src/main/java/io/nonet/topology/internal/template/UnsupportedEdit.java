@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A task or a command that writes a file in a way that Nonet does not follow.
+ * An Ansible task or a shell command that writes a file in a way that Nonet cannot reproduce. If the file configures an agent, the folder
+ * is refused.
  *
  * @param place a file and a line
  * @param tool such as {@code sed}; a {@link MissingValue} if it would be followed with the value of that variable

@@ -16,9 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The values of templates are JSON. One that is unknown is a text with a {@link MissingValue}, so whatever is made of it has the placeholder, too. */
+/**
+ * Creates and inspects the values of templates, which are JSON nodes. An unknown value is a text that contains a {@link MissingValue}
+ * placeholder, so any text built from it contains the placeholder, too.
+ */
 final class Values {
-    /** In a list of hosts, any number of further ones. */
+    /** Stands in a list of hosts for any number of further ones. */
     static final JsonNode OTHER_HOSTS = text(MissingValue.of("inventory_file"));
 
     private Values() {}
@@ -84,7 +87,7 @@ final class Values {
         return value.isTextual() && MissingValue.isUndefined(value.asText());
     }
 
-    /** In Jinja and in a shell. Empty if it is unknown. */
+    /** Returns whether a value counts as true in Jinja and in a shell. Empty if it is unknown. */
     static Optional<Boolean> holds(JsonNode value) {
         if (isUnknown(value) || (value instanceof Loose && value.asText().matches("(?i)-?0(\\.0)?|false|no"))) {
             return Optional.empty();
@@ -95,7 +98,7 @@ final class Values {
         return Optional.of(value.isContainerNode() ? !value.isEmpty() : value.asBoolean() || value.asDouble() != 0);
     }
 
-    /** For paths, names and a shell. {@link PythonSemantics#str} and {@link TerraformValues#print} are those of templates. */
+    /** Prints a value for paths, names and a shell. {@link PythonSemantics#str} and {@link TerraformValues#print} are those of templates. */
     static String print(JsonNode value) {
         if (value.isNull()) {
             return "";

@@ -41,7 +41,7 @@ final class YamlValues {
         return read(text, new IdentityHashMap<>());
     }
 
-    /** The same, which also notes the line in which each part begins. */
+    /** Reads the first document, and notes the line in which each part begins. */
     static JsonNode read(String text, IdentityHashMap<JsonNode, Integer> lines) {
         try {
             YamlValues reader = new YamlValues(text, lines);

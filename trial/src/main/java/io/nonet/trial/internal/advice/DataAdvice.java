@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What to change so that a group keeps the data that it lost. */
+/** Suggests changes of a job file with which a task group keeps the data that it has lost in a test. */
 public final class DataAdvice {
     /** Where to mount a storage for files that have no folder of their own. */
     private static final String NEW_FOLDER = "/data";
@@ -34,13 +34,13 @@ public final class DataAdvice {
     private final Group group;
     private final List<IdleVolume> idle;
 
-    /** For lost files. Only if Nomad has stopped the instances in order could it copy their disks. */
+    /** Makes the advice for lost files. Only if Nomad has stopped the instances in order could it copy their disks. */
     public static DataAdvice of(Group group, DiskRecord disks, DataLoss loss, boolean wasStopped) {
         return new DataAdvice(
                 group, disks, loss.files(Fate.LEFT_BEHIND), loss.files(Fate.NAMED_AFTER_HOST), wasStopped);
     }
 
-    /** For a task that is known to have lost data. If none of its files is sure to be that, those count that may be. */
+    /** Makes the advice for a task that is known to have lost data. If none of its files is sure to be that, those count that may be. */
     public static DataAdvice forTask(Group group, DiskRecord disks, String task, boolean wasStopped) {
         DataLoss loss = DataLoss.of(disks, file -> !file.task().equals(task), true);
         if (!loss.data().isEmpty()) {
@@ -69,7 +69,7 @@ public final class DataAdvice {
         return found;
     }
 
-    /** With a fixed host name for each task that has named a lost file after its own. On a volume it would not find that again. */
+    /** Returns a copy with a fixed host name for each task that has named a lost file after its own. On a volume it would not find that again. */
     public DataAdvice withHostNames(DataLoss loss, DiskRecord disks) {
         for (DiskRecord.Change change : disks.changes()) {
             change.before().forEach(disk -> disk.hostNames().forEach((task, name) -> {
@@ -266,7 +266,7 @@ public final class DataAdvice {
         advice.add(ServiceAdvice.inGroup(group, kind, why, lines));
     }
 
-    /** For a server that acknowledges writes before it has saved them. */
+    /** Makes the advice for a server that acknowledges writes before it has saved them. */
     public static Advice saveFirst(Group group, String task, Writes.Weakness weakness) {
         String why = "Let the server save a write before it acknowledges it. With " + weakness.setting()
                 + " a crash loses the latest, even on a disk that is kept. Add these to its arguments, or the same to its configuration.";

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a user should know about a job, by its file alone. */
+/** Writes the hints about a job that follow from its file alone, without running it. */
 public final class DryRunNotes {
     /** Begins the notes about services of other jobs. A dry run keeps its notes only as texts. */
     public static final String LOOKUP = "it looks up the service ";

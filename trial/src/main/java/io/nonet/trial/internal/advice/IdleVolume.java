@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A volume of the job file that a task could keep its data in, and does not. It is mounted where nothing is written to it, or not at all.
+ * A volume in the job file in which a task could keep its data, but does not. It is mounted where nothing is written to it, or not at all.
  *
  * @param words such as {@code Its volume state is mounted at /srv/state}
  * @param lines those in the task that mount it at a path
@@ -25,7 +25,7 @@ public record IdleVolume(String task, Origin origin, String words, UnaryOperator
     private static final Pattern FOR_READING =
             Pattern.compile("(?i)/(etc|dev|proc|sys|run|var/run)\\b.*|.*(conf|cert|secret|init).*|.*\\w\\.\\w+");
 
-    /** Those of all main tasks. */
+    /** Returns the idle volumes of all main tasks. */
     public static List<IdleVolume> in(Group group, DiskRecord disks) {
         return group.mainTasks()
                 .flatMap(task -> of(group, task, disks).stream())

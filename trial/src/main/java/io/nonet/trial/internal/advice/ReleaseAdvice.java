@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What to change so that a bad release of a group does less harm. */
+/** Suggests changes of a group's {@code update} settings with which a broken new version does less harm. */
 public final class ReleaseAdvice {
     /** Longer than a dying version lives, by more than a check usually needs to pass. */
     private static final Duration MIN_HEALTHY_TIME = BadRelease.LIFETIME.plusSeconds(10);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What to change so that Nomad keeps trying to run a task. */
+/** Suggests changes of a job file with which Nomad keeps trying to run a failing task. */
 public final class RestartAdvice {
     public static final String WITHOUT_LIMIT = """
             reschedule {

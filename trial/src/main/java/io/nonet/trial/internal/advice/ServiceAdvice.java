@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What to add to the services of a group, and the blocks around any advice. */
+/** Suggests additions to the services of a task group, such as checks, and wraps any suggestion in the HCL blocks that it belongs in. */
 public final class ServiceAdvice {
     static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
 
@@ -171,7 +171,7 @@ public final class ServiceAdvice {
         return new Advice(kind.stanza(), why, block, Findings.location(group.origin()), Optional.of(edit));
     }
 
-    /** The same advice with the number in its lines that another round may choose differently; see {@link Edit}. */
+    /** Returns the advice with the number in its lines that another round may choose differently; see {@link Edit}. */
     public static Advice withValue(Advice advice, List<String> targets, long value) {
         Optional<Edit> edit =
                 advice.edit().map(own -> new Edit(own.kind(), own.group(), own.lines(), targets, Optional.of(value)));

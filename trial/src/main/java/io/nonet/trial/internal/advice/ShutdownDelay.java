@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Advises a {@code shutdown_delay} in the block in which it has an effect on a service. */
 public final class ShutdownDelay {
-    /** For callers to learn that an instance is leaving. */
+    /** The time allowed for callers to learn that an instance is leaving. */
     private static final Duration USUAL = Duration.ofSeconds(5);
 
     /** By default Traefik reads the catalog every 15 s, and may hold a change back for 2 s. */
@@ -26,7 +26,7 @@ public final class ShutdownDelay {
 
     private ShutdownDelay() {}
 
-    /** For the services of these probes whose instances stop before their callers know that. */
+    /** Advises a delay for the services of these probes whose instances stop before their callers know that. */
     public static Optional<Advice> whereLacking(Group group, List<ServiceProbe> probes, String why) {
         boolean isPolled = probes.stream().anyMatch(probe -> probe.through().equals(Optional.of(Balancer.TRAEFIK)));
         List<ServiceBlock> lacking = ServiceProbe.asked(group, probes).stream()
@@ -63,7 +63,7 @@ public final class ShutdownDelay {
         return at(group.origin(), group, targets, Duration.ZERO, why);
     }
 
-    /** For a task that has to run for as long as another, which has the service. */
+    /** Advises a delay for a task that has to run for as long as another, which has the service. */
     public static Advice ofHelper(Group group, String task, Duration delay) {
         String why = "Keep this task running for as long as the one that has the service.";
         return at(group.origin(), group, List.of(task), delay, why);
@@ -80,7 +80,7 @@ public final class ShutdownDelay {
         return ServiceAdvice.withValue(ServiceAdvice.at(origin, group, kind, why, lines), targets, seconds);
     }
 
-    /** For at least one service of the group. */
+    /** Advises a delay for at least one service of the group. */
     public static Advice advice(Group group, List<ServiceBlock> services, Duration delay, String why) {
         List<TaskBlock> tasks = group.block().tasks().stream()
                 .filter(task ->

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The changes that let a job start. */
+/** Suggests the changes of a job file that let a failing job start. */
 public final class StartAdvice {
     private StartAdvice() {}
 

@@ -8,7 +8,7 @@ import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.util.Optional;
 
-/** Advises another {@code change_mode}. */
+/** Suggests another {@code change_mode} for a task's template. */
 public final class TemplateAdvice {
     private TemplateAdvice() {}
 

@@ -33,7 +33,7 @@ public final class UnseenChanges {
                 .anyMatch(mount -> Mounts.inTask(mount.source()).equals(Mounts.inTask(template.destination())));
     }
 
-    /** Those of a group that expect to tell a task of changes, as notes. */
+    /** Returns notes on those templates of a group that expect to tell a task of changes. */
     public static List<String> in(GroupBlock group) {
         return group.tasks().stream()
                 .filter(TaskBlock::lasts)

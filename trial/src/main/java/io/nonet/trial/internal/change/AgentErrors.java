@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the errors that the agents log with a change, and not in the same steps without it. Not thread-safe. */
+/**
+ * Finds the errors that agents log while {@code nonet rehearse} rolls out a change, and did not log in the same steps without the change.
+ * Not thread-safe.
+ */
 public final class AgentErrors {
     private static final Pattern LINE =
             Pattern.compile("\\s*(\\d{4}-[\\d-]{5}T[\\d:]{8}\\.\\d{3}(?:Z|[+-]\\d{4})) \\[(?:ERROR|WARN)]\\s+(.*)");
@@ -35,7 +38,7 @@ public final class AgentErrors {
     private Set<String> usual = Set.of();
 
     private record Logged(String agent, String words) {
-        /** Without what differs between two of a kind. */
+        /** Returns the error without what differs between two of a kind. */
         String kind() {
             return words.replaceAll("\\S*\\d\\S*", "").replaceAll("\\s+", " ");
         }

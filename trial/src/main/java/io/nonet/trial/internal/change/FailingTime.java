@@ -5,7 +5,7 @@ import io.nonet.trial.internal.round.Requests;
 import java.time.Duration;
 
 /**
- * For how long the requests to a service have failed, some or all of them.
+ * Measures for how long some or all requests to a service have failed.
  *
  * @param longest without a break
  * @param longestBegin when that began, on the timeline

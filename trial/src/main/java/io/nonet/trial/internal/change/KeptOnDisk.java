@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A changed setting that an agent reads only until it has a file on its disk.
+ * A changed agent setting that has no effect on existing nodes, because the agent reads it only until it has a file of its own on disk.
+ * {@code nonet rehearse} reports such a change.
  *
  * @param nodes those whose agents may have that file
  * @param isUsed a script that succeeds if the agent follows the setting

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The change that a trial rehearses, and all that can be told of it without a cluster.
+ * The change of the agents' configuration or versions that {@code nonet rehearse} tries out, and all that can be said about it without a
+ * cluster.
  *
  * @param snapshot a folder with the state to begin with
  * @param unreadable why the next files cannot even be read. The agents then have today's in their place
@@ -42,7 +43,7 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot, Optiona
         snapshot.ifPresent(folder -> Snapshots.requireRestorable(folder, agents.from()));
     }
 
-    /** In words, those that the cluster gets, or else the others. */
+    /** Describes the differences that the cluster gets, or else the others. */
     public List<String> differences(boolean areRehearsed) {
         return agents.differences().stream()
                 .filter(one -> one.isRehearsed() == areRehearsed)

@@ -16,7 +16,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Asks what each ACL policy allows, with a token that has only this policy. The tokens are made once, as real ones are before a change. */
+/**
+ * Tests what each ACL policy allows, before and after a change of the agents, by making calls with a token that has only this policy. The
+ * tokens are made once, as real ones are before a change.
+ */
 final class PolicyProbes {
     private static final List<String> OF_CLUSTER = List.of(
             "/v1/nodes",
@@ -40,7 +43,7 @@ final class PolicyProbes {
         this.cluster = cluster;
     }
 
-    /** For each policy and request in words, how it is answered. */
+    /** Returns how each request is answered under each policy, by a description of both. */
     Map<String, String> answers() {
         Map<String, String> answers = new ConcurrentHashMap<>();
         each(cluster.nomad().api(), policy -> askNomad(policy.path("Name").asText(), answers));
@@ -50,7 +53,7 @@ final class PolicyProbes {
         return answers;
     }
 
-    /** For each of the user's policies; for none without ACLs. */
+    /** Runs an action for each of the user's policies, of which there are none without ACLs. */
     private static void each(HttpApi operator, Consumer<JsonNode> action) {
         StoredState.each(operator.get("/v1/acl/policies").accepting(400, 401).send(), policy -> {
             if (!policy.path("Name").asText().matches("nonet-.*|global-management|builtin/.*")) {

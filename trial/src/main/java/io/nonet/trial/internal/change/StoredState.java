@@ -26,7 +26,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Reads what Consul and Nomad have stored, and compares it. Of a value it keeps only a checksum. Not thread-safe. */
+/**
+ * Reads the data that Consul and Nomad have stored, and compares it before and after the change that {@code nonet rehearse} tries out. Of a
+ * value it keeps only a checksum. Not thread-safe.
+ */
 public final class StoredState {
     static final int AT_ONCE = 8;
     static final Integer[] ANY_ANSWER = {400, 403, 404, 500};
@@ -68,7 +71,7 @@ public final class StoredState {
     private final Set<String> ownJobs;
     private final PolicyProbes policies;
     private final WriteProbes writes;
-    /** For each thing in words, how it is. */
+    /** The expected state of each stored thing, by its description. */
     private Map<String, String> expected = Map.of();
 
     /** @param ownJobs the ids of those that the trial runs, and so changes */
@@ -107,7 +110,7 @@ public final class StoredState {
         }
     }
 
-    /** That of a Nomad client, which it keeps in its state. Empty if it does not answer. */
+    /** Returns the ID of a Nomad client, which it keeps in its state. Empty if it does not answer. */
     public Optional<String> clientId(NodeSpec client) {
         try {
             return Optional.of(cluster.nomad(client)
@@ -264,7 +267,7 @@ public final class StoredState {
         return namespace.equals("default") ? "" : " in the namespace " + namespace;
     }
 
-    /** For each element of a list; for none if the agent has refused. */
+    /** Runs an action for each element of a list, and for none if the agent has refused. */
     static void each(ApiAnswer list, Consumer<JsonNode> action) {
         List<JsonNode> items = new ArrayList<>();
         if (list.status() == 200) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells which part of a change is behind a failure. */
+/** Tells which changed setting or version is behind a failure in {@code nonet rehearse}. */
 public final class Suspects {
     /** Words of Nomad's errors, and the setting whose limit they tell of. Newer versions have it by default. */
     private static final Map<String, String> LIMITS = Map.of(

@@ -9,7 +9,10 @@ import io.nonet.cluster.Parallel;
 import io.nonet.topology.Agent;
 import java.util.Map;
 
-/** Asks whether what is stored could be written again. Each write expects an index that nothing has, so it passes all checks and changes nothing. */
+/**
+ * Tests whether the servers would still accept what they have stored, after a change of their configuration or version. Each write expects
+ * an index that nothing has, so it passes all checks and changes nothing.
+ */
 record WriteProbes(Cluster cluster) {
     static final String AGAIN = ", written again";
     static final String REFUSED = "is refused";
@@ -20,7 +23,7 @@ record WriteProbes(Cluster cluster) {
     private static final int TOO_MANY = 429;
     private static final int LONGEST_ERROR = 150;
 
-    /** For the largest key. Each agent has its own limit. */
+    /** Tries the write for the largest key. Each agent has its own limit. */
     void askConsul(String key, int size, Map<String, String> state) {
         Parallel.forEach(cluster.topology().nodes(Agent.CONSUL), node -> {
             ApiAnswer answer = send(

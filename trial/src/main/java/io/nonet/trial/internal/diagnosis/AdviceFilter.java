@@ -15,8 +15,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Removes the advice that does not fit all that a trial has found. Each round is judged by itself, so one may advise a second instance
- * before another finds data.
+ * Withdraws the suggested changes of a job file that contradict other results of the same trial. Each disturbance is judged by itself, so
+ * one may suggest a second instance before another finds that the job keeps local data.
  */
 public final class AdviceFilter {
     /** These shorten the downtime of a single instance, and are of no use beside a second. */
@@ -55,7 +55,7 @@ public final class AdviceFilter {
 
     private AdviceFilter() {}
 
-    /** The same results, with the advice that stands. Safe to repeat. */
+    /** Returns the results with only the advice that is not withdrawn. Safe to repeat. */
     static List<JobTried> in(List<JobTried> tried) {
         List<JobTried> left = tried;
         for (Withdrawal rule : WITHDRAWALS) {

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The signs that an idle job would lose data. An empty volume alone is none: most are mounted where they belong. */
+/**
+ * Finds the signs that a job would lose data, although it has written none in the test. An empty volume alone is no such sign, since most
+ * are mounted where they belong.
+ */
 final class DataRisks {
     private DataRisks() {}
 

@@ -36,7 +36,7 @@ public final class Diagnoser {
     private Diagnoser() {}
 
     /**
-     * The same result with its diagnosis, and without the advice that this withdraws.
+     * Returns the result with its diagnosis, and without the advice that this withdraws.
      *
      * @param ready the problems that no round has shown, such as those of a failed start
      */
@@ -56,7 +56,7 @@ public final class Diagnoser {
     }
 
     /**
-     * That of some of the failures.
+     * Returns the diagnosis of some of the failures.
      *
      * @param ready the problems that no round has shown. Those that several clusters have found count once
      * @param counts whether a failure is one to tell; one that the user has accepted is not
@@ -125,7 +125,7 @@ public final class Diagnoser {
                         .toList();
     }
 
-    /** With what speaks against a second instance, unless that is advised. */
+    /** Returns the finding about a single instance, with what speaks against a second instance, unless that is advised. */
     private static Finding onlyInstance(List<Occurrence> occurrences, List<Advice> changes) {
         Stream<String> against = occurrences.stream()
                 .flatMap(one -> one.result().findings().stream())

@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The part of a disturbance's result that is about one problem.
+ * The findings and advice in one disturbance's result that belong to the same problem of a job. A disturbance is one test of a running job,
+ * such as a drain.
  *
  * @param findings at least one, the worst first
  */

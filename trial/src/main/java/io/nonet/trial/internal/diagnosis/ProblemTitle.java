@@ -7,7 +7,7 @@ import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 
-/** Names a problem in a few words. */
+/** Writes the short title of a problem that {@code nonet try} has found in a job. */
 final class ProblemTitle {
     private ProblemTitle() {}
 

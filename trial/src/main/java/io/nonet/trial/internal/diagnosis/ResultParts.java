@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Divides the failures, causes and advice of a failed result among the problems that it shows. Each takes its own from the rest. */
+/**
+ * Splits the result of a failed disturbance, such as a drain, into the separate problems that it shows. Each problem takes its failures,
+ * causes and advice from those that are left.
+ */
 final class ResultParts {
     static final Set<AdviceKind> SHORTEN_DOWNTIME = Set.of(
             AdviceKind.SECOND_INSTANCE,

@@ -7,7 +7,7 @@ import io.nonet.trial.internal.finding.FindingType;
 import java.util.Optional;
 
 /**
- * The cause of a problem for which the rules have advised a change, and named no other cause.
+ * Explains a job's problem by the setting that the rules advise to change, if they have named no other cause.
  *
  * @param title the words for the title of the problem
  * @param sentence has {@code %s} for the group

@@ -4,7 +4,7 @@ import io.nonet.topology.NodeSpec;
 import java.util.List;
 
 /**
- * Clients that a disturbance has taken away.
+ * The Nomad clients that a disturbance has taken away, for example by a power cut or a drain.
  *
  * @param name for messages
  */

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.Fault;
 
-/** Kills one agent, which must not touch any task. Several can share a round: see {@link LostAgents}. */
+/** A disturbance that kills one Consul or Nomad agent, which must not affect any task. Several can run at once: see {@link LostAgents}. */
 public interface AgentLoss extends DisturbanceAction {
     /**
      * An agent to kill.

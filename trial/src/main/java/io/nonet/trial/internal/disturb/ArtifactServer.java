@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a task downloads an artifact.
+ * The host and port from which a task downloads an artifact.
  *
  * @param host a name or an address of IPv4; empty if only the client knows it, as with its own address
  */
 record ArtifactServer(String host, int port) {
-    /** Such as {@code git::https://user@host:8443/path}, {@code git@host:path} or {@code host/path}. */
+    /** It matches sources such as {@code git::https://user@host:8443/path}, {@code git@host:path} or {@code host/path}. */
     private static final Pattern SOURCE = Pattern.compile(
             "(?:\\w+::)?(?:(?<scheme>\\w+)://)?(?<user>[^@/]*@)?(?<host>\\w[\\w.-]*|\\$\\{[^}]*})(?::(?<port>\\d{1,5}))?(?:[/?].*|:[^\\d$/].*)?",
             Pattern.DOTALL);

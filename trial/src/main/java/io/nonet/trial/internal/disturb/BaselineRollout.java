@@ -6,7 +6,10 @@ import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.round.Impact;
 import java.time.Instant;
 
-/** Takes the steps of the change with today's files, so that what fails anyway is not blamed on the change. */
+/**
+ * The first step of {@code nonet rehearse}. It does the restarts of the change with the current files, so that what fails anyway is not
+ * blamed on the change.
+ */
 record BaselineRollout(Rehearsal rehearsal) implements DisturbanceAction {
     @Override
     public Impact impact() {

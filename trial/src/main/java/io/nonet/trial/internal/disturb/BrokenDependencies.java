@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Breaks each service that a group calls, one after the other.
+ * A disturbance that slows or cuts the calls to each service that a task group depends on, one after the other.
  *
  * @param how such as {@link BrokenDependency#cut}
  */

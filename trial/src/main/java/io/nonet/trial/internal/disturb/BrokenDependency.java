@@ -20,7 +20,7 @@ import java.util.function.BinaryOperator;
 
 /** Slows or cuts the calls of one group to one service, which Consul goes on listing, and watches that group and its callers. */
 final class BrokenDependency {
-    /** In each direction: the most that Toxiproxy's effect allows. */
+    /** The longest delay in each direction that Toxiproxy's effect allows. */
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(4);
 
     private static final Duration SHORTEST_FAULT = Duration.ofSeconds(10);

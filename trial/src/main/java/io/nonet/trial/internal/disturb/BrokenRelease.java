@@ -9,7 +9,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Deploys a version in which one group has a defect, for one group after the other. */
+/** A disturbance that deploys a version of the job in which one task group is broken on purpose. It does so for one group after the other. */
 record BrokenRelease(Defect defect) implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A group that needs a dependency, itself or through others. Make it before the fault, and ask it afterwards how it fared. */
+/**
+ * A task group that depends on a service whose calls are about to be broken, directly or through other groups. Create it before the fault,
+ * and ask it afterwards how the group has behaved.
+ */
 final class Caller {
     final TrialJob job;
 

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Compares the requests of a round with those in the same steps without the change.
+ * Compares the failed requests during a rehearsed change of the agents with those during the same restarts without the change.
  *
  * @param usual for each probe, without the change
  */
 record ChangeOutage(RoundContext context, Map<ServiceProbe, FailingTime> usual) {
-    /** For each probe, since the round began. */
+    /** Returns the failing time for each probe, since the round began. */
     static Map<ServiceProbe, FailingTime> soFar(RoundContext context) {
         Map<ServiceProbe, FailingTime> times = new LinkedHashMap<>();
         for (Requests requests : context.setup.requestsSince(context.begin)) {

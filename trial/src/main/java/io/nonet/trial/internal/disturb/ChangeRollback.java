@@ -18,7 +18,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes a change back: by today's files, or by today's versions with the snapshot from before, since no agent can be downgraded with its data. */
+/**
+ * The last step of {@code nonet rehearse}, which undoes the change of the agents. It restores the old configuration files, or the old
+ * versions together with the snapshot from before, since no agent can be downgraded with its data.
+ */
 record ChangeRollback(Rehearsal rehearsal) implements DisturbanceAction {
     private static final String OF_SNAPSHOT =
             "all that Consul and Nomad have stored since the snapshot, and the folders of all allocations; every task starts again";

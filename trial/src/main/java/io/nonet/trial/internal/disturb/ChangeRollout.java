@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rolls a change of the agents out, and looks for what it has broken. */
+/** The main step of {@code nonet rehearse}: it rolls out a change of the agents' configuration or versions, and looks for what that has broken. */
 record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
     /** An agent's restart may fail requests, whatever it changes. So they are compared with those in the round without the change. */
     static final Impact IMPACT = Impact.of(Kind.OUTAGE, DisturbanceEffect.ENDS_TASKS);
@@ -118,7 +118,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         return rehearsal.change.refusal(machine);
     }
 
-    /** With the agents' own errors and the guilty settings, unless its words name these already. */
+    /** Returns the failure with the agents' own errors and the guilty settings, unless its words name these already. */
     private JobObservation.StepFailed explained(JobObservation.StepFailed failure, ChangeOutage outage, Instant begin) {
         if (rehearsal.changed.isEmpty()
                 || failure.problem().contains("drain_on_shutdown")

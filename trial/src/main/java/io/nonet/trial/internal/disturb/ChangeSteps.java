@@ -21,9 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Takes an operator's steps until one fails, and keeps them as a runbook. It gives the cluster no help. Not thread-safe. */
+/**
+ * Runs the steps of a rehearsed change as an operator would, until one fails, and records them as a runbook. It makes no repairs of its
+ * own. Not thread-safe.
+ */
 final class ChangeSteps {
-    /** For agents to register again, after which the state is whole. */
+    /** The time allowed for agents to register again, after which the state is whole. */
     private static final Duration TO_SETTLE = Duration.ofSeconds(15);
 
     final List<String> taken = new ArrayList<>();
@@ -50,7 +53,7 @@ final class ChangeSteps {
         }
     }
 
-    /** For a step that fails only by an exception. */
+    /** Runs a step that fails only by an exception. */
     void run(String what, Runnable step) {
         take(what, () -> {
             step.run();

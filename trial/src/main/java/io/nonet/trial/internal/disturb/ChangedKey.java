@@ -26,7 +26,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Changes or creates a Consul key or Nomad variable of each template: one, since each further one is more likely to break the application. */
+/**
+ * A disturbance that changes or creates a Consul key or Nomad variable that a template reads. It changes only one for each template, since
+ * each further one is more likely to break the application.
+ */
 final class ChangedKey implements DisturbanceAction {
     /** Nonet cannot tell which of the keys that fit a computed path an instance reads, so it changes all, up to this number. */
     private static final int MOST_COMPUTED = 20;
@@ -112,7 +115,7 @@ final class ChangedKey implements DisturbanceAction {
         return template.calls().stream().anyMatch(TemplateCall::readsKeys);
     }
 
-    /** Those with a fixed path come first. */
+    /** Returns the calls of a template, first those with a fixed path. */
     private static List<TemplateCall> reads(TemplateBlock template) {
         return template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE).stream()
                 .sorted(Comparator.comparing(TemplateCall::isComputed))

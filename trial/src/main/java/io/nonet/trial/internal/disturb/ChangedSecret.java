@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Changes a value in each secret that templates read. */
+/** A disturbance that changes a value in each Vault secret that the job's templates read. */
 final class ChangedSecret implements DisturbanceAction {
     private static final Pattern LOOKS_SECRET = Pattern.compile("(?i)pass|pw|secret|token|key");
 

@@ -19,7 +19,10 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Changes what templates read, and waits until their tasks are told. The old values return after the verdict. */
+/**
+ * Changes the keys, variables or secrets that a job's templates read, and waits until Nomad has notified the tasks. The old values return
+ * after the verdict.
+ */
 final class ChangedValues {
 
     private final RoundContext context;
@@ -58,7 +61,7 @@ final class ChangedValues {
         write(what, users, () -> write.accept(value), () -> write.accept(old));
     }
 
-    /** The same for any change. */
+    /** Makes any change, and remembers how to undo it. */
     void write(String what, List<LiveTemplate> users, Runnable change, Runnable undo) {
         // A second change could undo the first.
         if (!changed.add(what)) {

@@ -30,9 +30,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Drains a client without a deadline, which would hide that the drain is stuck. For batch jobs it is over: only that stops their work. */
+/**
+ * Drains a Nomad client for a disturbance. The drain has no deadline, since one would hide that it is stuck. For batch jobs it has a
+ * deadline that has already passed, since only that stops their work.
+ */
 final class ClientDrain {
-    /** For {@code shutdown_delay} and status updates. */
+    /** The time allowed for {@code shutdown_delay} and status updates. */
     private static final Duration TO_STOP = Duration.ofMinutes(1);
 
     private static final Duration FOR_THE_DRAINER = Duration.ofSeconds(8);

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Steps that the disturbances of a client share. */
+/** The steps that several disturbances of a Nomad client share, such as waiting until its allocations are replaced. */
 final class ClientFaults {
     /** How long a client stays out of reach after its tasks were replaced, so that old and new ones run side by side. */
     private static final Duration SIDE_BY_SIDE = Duration.ofSeconds(5);

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Kills a task each time that it has started, until its attempts are used up. If that would take long, it kills it once. */
+/** A disturbance that kills a task each time it has started, until its restart attempts are used up. If that would take long, it kills it once. */
 final class CrashingTask implements DisturbanceAction {
     private static final Duration LONGEST_LOOP = Duration.ofSeconds(75);
 

@@ -5,7 +5,7 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 
-/** Cuts a client and its tasks off from everything until the jobs run elsewhere. */
+/** A disturbance that cuts a Nomad client and its tasks off from the network until the jobs run elsewhere. */
 final class CutOffClient implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Gives a group a defect, and tells in which of its new instances that has shown. */
+/** Breaks a task group on purpose in a new version of its job, and tells in which of the new allocations the defect has shown. */
 final class DefectInjection {
     private final RoundContext context;
     private final TrialJob job;

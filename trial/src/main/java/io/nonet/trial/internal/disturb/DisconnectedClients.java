@@ -12,7 +12,7 @@ import io.nonet.trial.internal.round.Members;
 import java.util.List;
 import java.util.Optional;
 
-/** Cuts all clients off from Nomad's servers until their heartbeats have expired, as when the link to a site fails. */
+/** A disturbance that cuts all clients off from Nomad's servers until their heartbeats have expired, as when the link to a site fails. */
 final class DisconnectedClients implements DisturbanceAction {
     @Override
     public Impact impact() {

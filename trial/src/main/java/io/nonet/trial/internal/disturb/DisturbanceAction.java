@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** One {@link Disturbance}: what it needs, what may fail during it, and how it is done. Has no state. */
+/**
+ * Carries out one {@link Disturbance}, which is something that {@code nonet try} does to running jobs, such as a drain or a killed task. It
+ * also says what the disturbance needs, and what may fail during it. Implementations have no state.
+ */
 public interface DisturbanceAction {
     /** The class of a disturbance. */
     static DisturbanceAction of(Disturbance disturbance) {
@@ -59,7 +62,7 @@ public interface DisturbanceAction {
         };
     }
 
-    /** That of a round. Only those that are an {@link AgentLoss} can share one. */
+    /** Returns the action of a round. Only those that are an {@link AgentLoss} can share one. */
     static DisturbanceAction of(List<Disturbance> round) {
         return round.size() == 1
                 ? of(round.get(0))
@@ -117,12 +120,12 @@ public interface DisturbanceAction {
         return true;
     }
 
-    /** For {@link #whyPointless} of a disturbance of Consul. */
+    /** Returns a reason for {@link #whyPointless} of a disturbance of Consul, unless a group uses Consul. */
     static Optional<String> unlessConsulIsUsed(List<Group> groups) {
         return unlessAny(groups, Group::usesConsul, "nothing in the file depends on Consul");
     }
 
-    /** For {@link #whyPointless}: the reason, unless one of the groups is as needed. */
+    /** Returns the reason for {@link #whyPointless}, unless one of the groups is as needed. */
     static Optional<String> unlessAny(List<Group> groups, Predicate<Group> isAsNeeded, String reason) {
         return groups.stream().anyMatch(isAsNeeded) ? Optional.empty() : Optional.of(reason);
     }

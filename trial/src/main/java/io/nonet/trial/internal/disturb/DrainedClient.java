@@ -4,7 +4,7 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 
-/** Drains a client, as an operator does. */
+/** A disturbance that drains a Nomad client, as an operator does. */
 final class DrainedClient implements DisturbanceAction {
     @Override
     public Impact impact() {

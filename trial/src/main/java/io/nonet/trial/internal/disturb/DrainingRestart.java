@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.round.Impact;
 
-/** Restarts the Nomad agent of a client that has {@code drain_on_shutdown}, which makes a drain of it. */
+/** A disturbance that restarts the Nomad agent of a client with {@code drain_on_shutdown}, which turns the restart into a drain. */
 final class DrainingRestart implements DisturbanceAction {
     @Override
     public Impact impact() {

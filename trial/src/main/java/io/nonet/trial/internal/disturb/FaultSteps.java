@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Takes the faults of a disturbance through their steps: inject, prove, hold, heal, prove. */
+/**
+ * Takes the faults of a disturbance through their steps: it injects them, verifies their effect, keeps them for a while, heals them, and
+ * verifies that too.
+ */
 public final class FaultSteps {
     /** Long enough for a task that asks an agent every few seconds to notice that it is gone. */
     private static final Duration SHORTEST_FAULT = Duration.ofSeconds(3);
@@ -56,7 +59,7 @@ public final class FaultSteps {
         awaitCluster();
     }
 
-    /** The same without the wait, for a cluster that is still disturbed in another way. */
+    /** Injects, holds and heals a fault without waiting for the cluster, which is still disturbed in another way. */
     public Injection during(Fault fault, Runnable meanwhile) {
         return inject(fault, proof -> {
             notes.tookEffect(proof);
@@ -66,15 +69,15 @@ public final class FaultSteps {
     }
 
     /**
-     * The same for a fault of the cluster's own agents. The user's check runs only after the cluster has coped with it and before it is
-     * healed, since a check may need the cluster.
+     * Takes a fault of the cluster's own agents through these steps. The user's check runs only after the cluster has coped with it and
+     * before it is healed, since a check may need the cluster.
      */
     void withClusterFault(Fault fault, Runnable untilCoped) {
         duringClusterFaults(List.of(fault), untilCoped);
         awaitCluster();
     }
 
-    /** The same for several at once, without the wait for the cluster. */
+    /** Takes several faults of the cluster's own agents through these steps at once, without waiting for the cluster. */
     void duringClusterFaults(List<Fault> faults, Runnable untilCoped) {
         inject(faults, proof -> {
             untilCoped.run();
@@ -195,7 +198,7 @@ public final class FaultSteps {
         return injectedAt;
     }
 
-    /** The same for its proof. */
+    /** Returns when the effect of a fault was last verified, on the timeline. */
     long provedAt() {
         return provedAt;
     }

@@ -6,7 +6,7 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 
-/** Freezes a client's Nomad agent until the jobs run elsewhere. */
+/** A disturbance that freezes a client's Nomad agent until the jobs run elsewhere. */
 final class FrozenAgent implements DisturbanceAction {
     @Override
     public Impact impact() {

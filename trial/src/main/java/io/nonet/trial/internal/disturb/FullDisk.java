@@ -11,7 +11,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Fills the disk under the database of Consul's leader. */
+/** A disturbance that fills the disk under the database of Consul's leader. */
 final class FullDisk implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -24,12 +24,12 @@ import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Freezes the tasks behind the services of one instance. Their processes and ports stay, so only a check can tell. */
+/** A disturbance that freezes the tasks behind the services of one allocation. Their processes and ports stay, so only a check can tell. */
 final class HungTask implements DisturbanceAction {
-    /** For a grace to end, and for a {@code check_restart} to act. What takes longer is computed. */
+    /** The time allowed for a grace to end, and for a {@code check_restart} to act. What takes longer is computed. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(45);
 
-    /** For Nomad's look at the checks, and for the news of a restart. */
+    /** The time allowed for Nomad's look at the checks, and for the news of a restart. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     private static final Duration TO_SEE_NO_RESTART = Duration.ofSeconds(4);
@@ -70,7 +70,7 @@ final class HungTask implements DisturbanceAction {
         return !serving(group).isEmpty();
     }
 
-    /** From the hang until Nomad tells the task to stop, at the latest. The kernel passes a check of the port for it. */
+    /** Returns the time from the hang until Nomad tells the task to stop, at the latest. The kernel passes a check of the port for it. */
     private static Optional<Duration> timeToRestart(Group group) {
         return group.checks().stream()
                 .filter(check -> !check.type().equals("tcp"))

@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Members;
 import java.util.Optional;
 
-/** Cuts a client's agents off from all other nodes until the jobs run elsewhere. Its tasks still answer. */
+/** A disturbance that cuts a client's agents off from all other nodes until the jobs run elsewhere. Its tasks still answer. */
 final class IsolatedClient implements DisturbanceAction {
     @Override
     public Impact impact() {

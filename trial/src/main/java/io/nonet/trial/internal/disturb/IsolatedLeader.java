@@ -12,7 +12,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Cuts the leader of Consul or Nomad off from all other nodes until there is another. */
+/** A disturbance that cuts the leader of Consul or Nomad off from all other nodes until another is elected. */
 record IsolatedLeader(Agent agent) implements DisturbanceAction {
     @Override
     public Impact impact() {

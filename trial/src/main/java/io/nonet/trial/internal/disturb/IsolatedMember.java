@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Cuts a member of a replicated store off from its peers. Callers, Consul and Nomad still reach all of them. */
+/** A disturbance that cuts one member of a job's replicated database off from its peers. Callers, Consul and Nomad still reach all of them. */
 final class IsolatedMember implements DisturbanceAction {
     /** By default, Redis Sentinel and Patroni give a primary up after 30 s. */
     private static final Duration APART = Duration.ofSeconds(40);

@@ -43,7 +43,7 @@ public final class JobChanges {
 
     private JobChanges() {}
 
-    /** Such as {@code config.image of task web}, or {@code group cache (added)}. */
+    /** Returns a text such as {@code config.image of task web}, or {@code group cache (added)}. */
     public static List<String> between(JobSpec old, JobSpec next) {
         return ofBlock(old.json(), next.json(), "").distinct().toList();
     }

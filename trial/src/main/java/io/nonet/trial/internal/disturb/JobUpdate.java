@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The rollout of one version of a job. */
+/** Submits one version of a job during a disturbance, and waits for its rollout. */
 final class JobUpdate {
     private static final String MARK = "nonet-try";
 
@@ -75,7 +75,7 @@ final class JobUpdate {
     }
 
     /**
-     * The same with another limit for each instance.
+     * Works like the overload above, but with another limit for each instance.
      *
      * @param hopeless is asked at each look; words end the wait
      */

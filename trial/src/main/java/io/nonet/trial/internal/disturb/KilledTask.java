@@ -16,7 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends SIGKILL to each lasting task of each group, in one of its instances. A replicated store loses its leader, and then another. */
+/**
+ * A disturbance that sends SIGKILL to each long-running task, in one allocation of each group. In a replicated database it kills the leader
+ * first, and then another member.
+ */
 final class KilledTask implements DisturbanceAction {
     @Override
     public Impact impact() {

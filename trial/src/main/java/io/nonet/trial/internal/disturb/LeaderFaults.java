@@ -16,7 +16,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.List;
 
-/** Steps that the disturbances of a leader share. */
+/** The steps that the disturbances of Consul's and Nomad's leader share. */
 final class LeaderFaults {
     private LeaderFaults() {}
 

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A template of a task that runs.
+ * A template block of a running task, with the job, group and task that it belongs to.
  *
  * @param task as it was before the disturbance
  * @param owner the task's block in the job
  */
 public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner, TemplateBlock block) {
-    /** Those of these groups that Nomad renders again. Each group counts as hit. */
+    /** Returns the templates of these groups that Nomad renders again. Each group counts as hit. */
     public static List<LiveTemplate> in(RoundContext context, List<Group> groups) {
         List<LiveTemplate> found = new ArrayList<>();
         for (Group group : groups) {

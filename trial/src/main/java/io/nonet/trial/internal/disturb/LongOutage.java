@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Waits out an outage of Consul, Nomad or Vault that is longer than templates retry. Needs {@link ShortTimers}. */
+/** Waits through an outage of Consul, Nomad or Vault until the jobs' templates have used up their retries. Needs {@link ShortTimers}. */
 final class LongOutage {
 
     /** {@code DefaultRetryAttempts} of consul-template. */
@@ -52,7 +52,7 @@ final class LongOutage {
         });
     }
 
-    /** For the attempts that the clients have beyond the usual ones. Beyond the limit the result says that retries are left. */
+    /** Returns the time for the attempts that the clients have beyond the usual ones. Beyond the limit the result says that retries are left. */
     static Duration moreRetries(RoundContext context, List<LiveTemplate> templates, String system) {
         int most = templates.stream()
                 .mapToInt(one -> attempts(context, one, system))

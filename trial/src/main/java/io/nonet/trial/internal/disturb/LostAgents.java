@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Kills several agents at once. A job that notices nothing of that has survived the loss of each. */
+/** A disturbance that kills several agents at once, to save time. A job that is not affected by that has survived the loss of each. */
 record LostAgents(List<AgentLoss> losses) implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Has Nomad replace an instance while the clients refuse their own connections to the servers of its artifacts. */
+/** A disturbance that has Nomad replace an allocation while the clients cannot reach the servers of its artifacts. */
 final class LostArtifacts implements DisturbanceAction {
     /** Takes pairs of host and port. A name keeps the address that it has now, since the next answer may have another. */
     private static final String BLOCK = """

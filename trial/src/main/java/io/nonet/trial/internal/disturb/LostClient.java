@@ -4,7 +4,7 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 
-/** Cuts the power of a client until the jobs run elsewhere. */
+/** A disturbance that cuts the power of a Nomad client until the jobs run elsewhere. */
 final class LostClient implements DisturbanceAction {
     @Override
     public Impact impact() {

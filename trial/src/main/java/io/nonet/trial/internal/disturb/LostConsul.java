@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Kills Consul for longer than templates retry: all agents, the servers first, so that Nonet's clients keep the instances that they know. */
+/**
+ * A disturbance that kills all Consul agents for longer than templates retry. The servers go first, so that Nonet's test clients keep the
+ * service instances that they know.
+ */
 final class LostConsul implements DisturbanceAction {
     /** 13 attempts take 4 s. The rest is for tasks that ask Consul themselves. */
     private static final Duration FOR_CONSUL = Duration.ofSeconds(15);

@@ -11,7 +11,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Kills a client's Consul agent until Consul has noticed it. */
+/** A disturbance that kills a client's Consul agent until Consul has noticed it. */
 final class LostConsulAgent implements AgentLoss {
     @Override
     public Impact impact() {

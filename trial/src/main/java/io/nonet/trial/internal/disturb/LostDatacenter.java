@@ -11,7 +11,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Cuts the power of all clients in a datacenter until the jobs run elsewhere. The servers stay. */
+/** A disturbance that cuts the power of all clients in a datacenter until the jobs run elsewhere. The servers stay. */
 final class LostDatacenter implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -11,7 +11,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Loses some of the UDP datagrams between a client and all other nodes. */
+/** A disturbance that drops some of the UDP datagrams between a client and all other nodes. */
 final class LostDatagrams implements DisturbanceAction {
     private static final int LOSS_PERCENT = 30;
 

@@ -11,7 +11,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Kills the leader of Consul or Nomad until there is another. */
+/** A disturbance that kills the leader of Consul or Nomad, and keeps it down until another is elected. */
 record LostLeader(Agent agent) implements AgentLoss {
     @Override
     public Impact impact() {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** Kills all Nomad servers for longer than templates retry. The clients and their tasks stay. */
+/** A disturbance that kills all Nomad servers for longer than templates retry. The clients and their tasks stay. */
 final class LostNomad implements DisturbanceAction {
 
     @Override

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Kills Vault for longer than templates try to read their secrets again. */
+/** A disturbance that kills Vault for longer than templates try to read their secrets again. */
 final class LostVault implements DisturbanceAction {
     /** A lease, and 13 attempts, in each of which Vault's client library tries three times within 4.5 s; and a margin. */
     private static final Duration FOR_VAULT = Duration.ofSeconds(80);

@@ -14,7 +14,7 @@ final class PlanWords {
 
     private PlanWords() {}
 
-    /** Such as {@code The new version changes config.image of task web. In group web, Nomad's plan replaces 3 instances.} */
+    /** Returns a text such as {@code The new version changes config.image of task web. In group web, Nomad's plan replaces 3 instances.} */
     static String of(List<String> changes, JobPlan plan) {
         String more = changes.size() > MOST_CHANGES ? " and " + (changes.size() - MOST_CHANGES) + " more" : "";
         Map<String, JobPlan.GroupUpdates> groups = plan.annotations() == null

@@ -9,7 +9,7 @@ import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 
-/** Cuts the power of all machines, and starts them again. */
+/** A disturbance that cuts the power of all machines, and starts them again. */
 final class PowerOutage implements DisturbanceAction {
     @Override
     public Impact impact() {

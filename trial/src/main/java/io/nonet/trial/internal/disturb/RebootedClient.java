@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Members;
 import java.util.List;
 import java.util.Optional;
 
-/** Cuts the power of a client, which is back before Nomad has given it up. */
+/** A disturbance that cuts the power of a client, and starts it again before Nomad marks it as down. */
 final class RebootedClient implements DisturbanceAction {
     @Override
     public Impact impact() {

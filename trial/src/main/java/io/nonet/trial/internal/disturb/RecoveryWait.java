@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Waits for the jobs to recover from a disturbance, and notes where they do not. */
+/** Waits for the jobs to recover from a disturbance, such as a drain or a power cut, and records where they do not. */
 public final class RecoveryWait {
-    /** For templates to be rendered again and programs to reload, after all instances are healthy. */
+    /** The time allowed for templates to be rendered again and programs to reload, after all instances are healthy. */
     private static final Duration TO_SUCCEED_AGAIN = Duration.ofSeconds(30);
 
     private final Setup setup;
@@ -48,7 +48,7 @@ public final class RecoveryWait {
         return awaitBack(() -> now);
     }
 
-    /** The same if the jobs were watched: the time since anything last happened to them counts as healthy. */
+    /** Waits for the recovery of jobs that were watched, so that the time since anything last happened to them counts as healthy. */
     public Optional<String> awaitBack(LongSupplier lastChange) {
         Optional<String> unhealthy = jobs.awaitHealthy(
                 "the jobs are healthy again and stay so",

@@ -30,7 +30,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What the rounds of a rehearsal share: the one without the change, the change, and the way back. Not thread-safe. */
+/**
+ * The state that the three rounds of {@code nonet rehearse} share: the restarts without the change, the rollout of the change, and its
+ * rollback. Not thread-safe.
+ */
 public final class Rehearsal implements AutoCloseable {
     final PlannedChange change;
     final RehearsalFiles today;
@@ -48,7 +51,7 @@ public final class Rehearsal implements AutoCloseable {
     /** The requests that have failed in the round without the change. */
     Map<ServiceProbe, FailingTime> usualFailures = Map.of();
 
-    /** For a service of the jobs that all clients find without the change. */
+    /** The lookups for a service of the jobs that all clients find without the change. */
     Optional<Lookups> lookups = Optional.empty();
 
     /** The step of the change that has failed. */
@@ -147,7 +150,7 @@ public final class Rehearsal implements AutoCloseable {
         return failure.map(JobObservation.StepFailed::words);
     }
 
-    /** The same for the way back. */
+    /** Returns why the rollback is not safe, if a step has shown that. */
     public Optional<String> failureOfWayBack() {
         return failureOfWayBack.map(JobObservation.StepFailed::words);
     }

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Restarts a client's Nomad agent, as each upgrade does. It takes over the running tasks, and renders their templates again. */
+/** A disturbance that restarts a client's Nomad agent, as each upgrade does. It takes over the running tasks, and renders their templates again. */
 final class RestartedAgent implements DisturbanceAction {
     private static final Duration TO_RENDER = Duration.ofSeconds(3);
 

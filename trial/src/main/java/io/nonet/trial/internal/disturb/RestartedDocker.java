@@ -11,7 +11,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Restarts a client's Docker engine. */
+/** A disturbance that restarts a client's Docker engine. */
 final class RestartedDocker implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restarts the agents whose files or versions differ, as the vendor tells: Consul before Nomad, servers before clients, and a leader as the
- * last server.
+ * Restarts the agents whose files or versions a rehearsed change alters. It uses HashiCorp's order: Consul before Nomad, servers before
+ * clients, and the leader as the last server.
  *
  * @param hasChange whether they get the change. Without it the steps are the same
  */

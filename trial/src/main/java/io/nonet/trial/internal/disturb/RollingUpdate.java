@@ -5,7 +5,7 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 
-/** Rolls out a new version of one job after the other. */
+/** A disturbance that rolls out a new version of one job after the other. */
 final class RollingUpdate implements DisturbanceAction {
     @Override
     public Impact impact() {

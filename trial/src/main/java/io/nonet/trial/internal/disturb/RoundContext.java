@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.Queue;
 import java.util.Random;
 
-/** What a disturbance works with in one round. */
+/** The cluster, the jobs and the helpers that a {@link DisturbanceAction} works with. Each round, which is one run of a disturbance, has its own. */
 public final class RoundContext {
     /** When the disturbance began, on the timeline. */
     public final long begin;

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a disturbance has seen: that it took effect, and what only it can tell about the jobs. */
+/** Collects what a disturbance observes while it runs: the evidence that it took effect, and the facts about the jobs that only it can see. */
 public final class RoundNotes {
     private final CheckRuns check;
     private final Map<TrialJob, List<JobObservation>> observations = new HashMap<>();
@@ -33,7 +33,7 @@ public final class RoundNotes {
         observations.computeIfAbsent(job, any -> new ArrayList<>()).add(observation);
     }
 
-    /** The same for what it saw when a wait for the job ran out. */
+    /** Records what was observed when a wait for the job ran out. */
     void waitedInVain(TrialJob job, JobObservation observation) {
         saw(job, observation);
         hasWaitedInVain = true;

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Has Nomad place and start work, which is where a change shows that leaves running tasks alone. Each method returns why it has failed. */
+/**
+ * Has Nomad place and start new allocations after a change of the agents, since some changes break only new tasks. Each method returns why
+ * it has failed.
+ */
 record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
     private static final String PROBE = """
             job "nonet-probe" {

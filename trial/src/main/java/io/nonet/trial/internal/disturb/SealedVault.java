@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Seals Vault while Nomad starts new instances, until these have asked for their tokens in vain. */
+/** Seals Vault while Nomad starts new allocations, and keeps it sealed until these have failed to get their tokens. */
 final class SealedVault {
     /** Longer than the outage that a result accepts unasked, and long enough for Nomad to stop further instances if it would. */
     private static final Duration AFTER_THE_FIRST = Duration.ofSeconds(10);

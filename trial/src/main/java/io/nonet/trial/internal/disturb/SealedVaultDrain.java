@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Seals Vault while a client is drained. */
+/** A disturbance that seals Vault while a client is drained. */
 final class SealedVaultDrain implements DisturbanceAction {
     @Override
     public Impact impact() {

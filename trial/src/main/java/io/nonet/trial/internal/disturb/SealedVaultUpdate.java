@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Seals Vault while Nomad rolls out a new version of the jobs that use it. */
+/** A disturbance that seals Vault while Nomad rolls out a new version of the jobs that use it. */
 final class SealedVaultUpdate implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Why a job file calls for a disturbance.
+ * The reason why something in a job file selects an additional disturbance, such as an outage of Vault for a job that reads secrets.
  *
  * @param reason in words that follow "since"
  * @param isDefault whether a trial runs it unasked. It does not if that takes minutes, or shows only what the reason says
@@ -26,7 +26,7 @@ public record SelectionReason(String reason, boolean isDefault, boolean isForAva
         return new SelectionReason(reason, false);
     }
 
-    /** For a group with a template of this kind. */
+    /** Returns the reason for a group with a template of this kind. */
     static Optional<String> ofTemplate(Group group, Predicate<TemplateBlock> which, String does) {
         return group.block().templates().stream()
                 .filter(template -> !template.isOnce() && which.test(template))
@@ -34,7 +34,7 @@ public record SelectionReason(String reason, boolean isDefault, boolean isForAva
                 .map(template -> "the template " + template.destination() + " of " + group + " " + does);
     }
 
-    /** For a group that gets something only at its first start, or from Vault. */
+    /** Returns the reason for a group that gets something only at its first start, or from Vault. */
     static Optional<String> ofStart(Group group) {
         return group.block().tasks().stream()
                 .flatMap(task -> Stream.of(

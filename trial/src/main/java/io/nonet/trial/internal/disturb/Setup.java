@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The running jobs of a trial on one cluster, and all that stays from one disturbance to the next.
+ * The cluster, the running jobs and the test clients of a trial ({@code nonet try}). They stay the same from one disturbance to the next.
  *
  * @param service the service that disturbances aim at; empty for all
  * @param addresses by which the check reaches the services
@@ -69,7 +69,7 @@ public record Setup(
         return failing;
     }
 
-    /** Those of the user's service, and those on it; all if there is no such service. */
+    /** Returns the dependencies of the user's service and those on it, or all if there is no such service. */
     public List<Dependency> chosenDependencies() {
         return dependencies.stream()
                 .filter(one -> service.map(name ->

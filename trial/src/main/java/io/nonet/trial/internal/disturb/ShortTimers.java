@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Makes templates feel in seconds what happens to Consul, Nomad and Vault. They read a key-value secret again only after minutes or days, which Nomad has no
- * setting for. So a proxy on each client shortens the lease in Vault's answers. The pauses between retries are shortened, too; their
- * number stays.
+ * Shortens the clients' timers, so that templates notice an outage of Consul, Nomad or Vault within seconds. They read a key-value secret
+ * again only after minutes or days, which Nomad has no setting for. So a proxy on each client shortens the lease in Vault's answers. The
+ * pauses between retries are shortened, too; their number stays.
  */
 public final class ShortTimers implements AutoCloseable {
     static final Duration LEASE = Duration.ofSeconds(5);

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Gives one election of Consul the vendor's default timers, in a cluster that has Nonet's shorter ones. The servers reload them from a
- * file that is removed at once, so a server that restarts has the cluster's own.
+ * Lets one leader election of Consul run with HashiCorp's default timers, in a cluster that has Nonet's shorter ones. The servers reload
+ * them from a file that is removed at once, so a server that restarts has the cluster's own.
  */
 final class StockElection {
     /** Its name comes after those of Nonet's own files. */

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Picks the groups, tasks and clients that a disturbance hits, and knows which it has not hit yet. */
+/** Picks the task groups, tasks and clients that a disturbance hits, and remembers which it has not hit yet. */
 public final class TargetPicker {
     public final Random random;
 
@@ -42,13 +42,13 @@ public final class TargetPicker {
     private final Set<Group> hit = new HashSet<>();
     private final Map<Group, Deque<String>> tasksLeft = new LinkedHashMap<>();
 
-    /** For each replicated store, the members that were not hit yet. */
+    /** The members of each replicated database that were not hit yet. */
     private final Map<Group, Set<Member>> membersLeft = new LinkedHashMap<>();
 
     /** The ids of the allocations that were hit as members. */
     private final Set<String> membersHit = new HashSet<>();
 
-    /** In the order in which they are aimed at. */
+    /** The kinds of members, in the order in which they are hit. */
     private enum Member {
         LEADER,
         FOLLOWER

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rolls out the other version of one job after the other: the new one over the old, or the old one again.
+ * A disturbance that switches each job between two versions of its file: a release rolls out the new one over the old, and a rollback the
+ * old one again.
  *
  * @param kind {@link Kind#OUTAGE} if the version that runs does not work, so that the other only has to come back
  */

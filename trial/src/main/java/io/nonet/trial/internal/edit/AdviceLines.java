@@ -5,7 +5,7 @@ import io.nonet.jobs.internal.edit.Statement;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the lines of a job file that advice would change. */
+/** Finds the lines of a job file that a suggested change (advice, written as HCL) would alter. */
 public final class AdviceLines {
     private AdviceLines() {}
 

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the blocks of a job file that a block of advice means.
+ * Finds the blocks of a job file to which a suggested change (advice, written as HCL) refers.
  *
  * <p>Advice names a service or a template as Nomad does, where the file may compute the name or have none. So these are found in the parsed
  * job, which knows their lines.

@@ -237,7 +237,7 @@ final class HclEdits {
                 : INDENT;
     }
 
-    /** The same for the block around a statement. */
+    /** Returns by how much the lines are indented in the block around a statement. */
     private static String step(Statement statement) {
         return statement.outwards().skip(1).findFirst().map(HclEdits::stepIn).orElse(INDENT);
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What became of the group whose calls to a service were broken, and of the groups that call it. */
+/** Tells how a task group behaved while its calls to a service were slowed or cut, and how its own callers did. */
 public record CallFacts(RoundRecord round, BrokenCalls calls) {
     /** The group whose calls were hit. */
     public Conduct first() {

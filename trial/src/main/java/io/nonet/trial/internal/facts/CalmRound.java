@@ -27,7 +27,10 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** A round without its {@link TroubledTime}. A failure that it still has is the job's own. */
+/**
+ * The record of one disturbance (a round) without the periods in which the host or the cluster had unplanned trouble, such as an overload.
+ * A failure that remains is the job's own.
+ */
 public final class CalmRound {
 
     /** A host counts as busy once work takes fifteen times as long. A quick answer has room for twice that. */

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What the runs of the user's check show.
+ * Tells whether and for how long the user's own check ({@code --check}) has failed during a disturbance.
  *
  * @param runs those before the jobs were back that count
  * @param mayFail whether these may fail for as long as an outage may last

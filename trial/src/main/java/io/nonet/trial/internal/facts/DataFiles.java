@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which files of an instance are data: by what its tasks do with them, then by their content and place, and last by their names. */
+/**
+ * Tells which files of an allocation are data that must be kept. It goes by what the tasks do with them, then by their content and place,
+ * and last by their names.
+ */
 public final class DataFiles {
     private static final Pattern OF_A_PROCESS =
             Pattern.compile(".*(?:[./]pid|\\.sock|[./]lock|/hsperfdata_[^/]*/\\d+)");
@@ -180,7 +183,7 @@ public final class DataFiles {
         return hasLogName || hasDisposableName(file) ? Weight.DISPOSABLE : weighByChange(file, earlier, hasGrown);
     }
 
-    /** For a file of which neither its use nor its name tells. */
+    /** Weighs a file of which neither its use nor its name tells whether it is data. */
     private static Weight weighByChange(File file, @Nullable File earlier, boolean hasGrown) {
         // A log, or a list of events.
         if (file.has(Sign.DATED) && (file.has(Sign.OPEN) || file.place() == Place.OTHER)) {

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What became of the files that the instances of a group wrote.
+ * Tells whether the files that the allocations of a task group wrote have survived a disturbance.
  *
  * @param unseen the folders that have more files than were looked at
  */
@@ -40,7 +40,7 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
         LEFT_BEHIND,
         /** Data that is still there, while the replacement works on a new copy beside it. */
         NOT_USED,
-        /** The same, and both copies have their container's host name in their path. */
+        /** Data that is still there beside a new copy, where both copies have their container's host name in their path. */
         NAMED_AFTER_HOST,
         /** Data that is smaller or gone since a restart, while nothing beside it has taken its place. */
         SHRUNK,

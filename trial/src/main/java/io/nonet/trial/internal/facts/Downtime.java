@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Why a single instance was down for as long as it was: the events of its tasks divide that time into parts. */
+/** Explains the downtime of a service that has a single instance. The events of its tasks divide that time into parts, such as the restart delay. */
 public final class Downtime {
     /** A part is worth a word from here on. */
     private static final Duration TO_NAME = Duration.ofMillis(500);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The places for data that a task has left empty in all its instances.
+ * The volumes and other places for data that a task has left empty in all its allocations.
  *
  * @param instead where in its container it has made folders or opened files that may be for data
  */

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What became of the files of one instance in one disturbance. */
+/** Tells whether the files of one allocation have reached its replacement after a disturbance. */
 final class FileHandover {
     private final Disk old;
     private final DataFiles files;

@@ -18,9 +18,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Whether a group has kept its data: by the records that Nonet wrote to its servers, and for all else by its files. */
+/**
+ * Tells whether a task group has kept its data through a disturbance. It goes by the test records that Nonet wrote to the group's
+ * databases, and for all else by its files.
+ */
 public final class GroupData {
-    /** Without the files of caches, and of servers whose records are all there. */
+    /** What became of the files, without the files of caches, and of servers whose records are all there. */
     public final DataLoss files;
 
     /** What it writes when it is told to stop, outside its caches. */
@@ -38,7 +41,7 @@ public final class GroupData {
     private final DiskRecord disks;
     private final Group group;
 
-    /** That of the services that got records, and are no caches. */
+    /** The traffic of the services that got records, and are no caches. */
     public final List<Traffic> written;
 
     /** What else is known of a group whose files were lost. It may get its data back in a way that files do not show. */

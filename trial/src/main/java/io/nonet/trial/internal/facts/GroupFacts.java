@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is true of one group in a round. */
+/** The facts about one task group that the verdict's rules read. They are derived from the record of one disturbance (a round), such as a drain. */
 public final class GroupFacts implements Located {
     public final RoundFacts round;
     public final Impact impact;
@@ -32,10 +32,10 @@ public final class GroupFacts implements Located {
     /** The user's, as far as they hold for this group. */
     public final Limits limits;
 
-    /** Those that got requests. */
+    /** The services that got requests. */
     public final List<ServiceFacts> services;
 
-    /** Of all services that callers use. */
+    /** The names of all services that callers use. */
     public final List<String> serviceNames;
 
     public final TaskEvents events;
@@ -49,7 +49,7 @@ public final class GroupFacts implements Located {
     public final boolean isSingle;
     public final Duration downFor;
 
-    /** Of its service with the fewest; 0 without a service. */
+    /** The number of instances of its service with the fewest, or 0 without a service. */
     public final int instances;
 
     private final List<String> unasked;
@@ -141,7 +141,7 @@ public final class GroupFacts implements Located {
         return Tolerance.mayBeDown(impact, limits, round.record.instances(service));
     }
 
-    /** Only for a group without a service. */
+    /** Whether a group without a service was down for too long. */
     public boolean wasDownTooLong() {
         return mustStayUp() && group.services().isEmpty() && limits.exceedsMaxOutage(downFor);
     }

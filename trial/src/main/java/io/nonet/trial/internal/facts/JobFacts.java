@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What is true of one job in a round. */
+/** The facts about one job that the verdict's rules read. They are derived from the record of one disturbance (a round), such as a drain. */
 public final class JobFacts implements Located {
     public final RoundFacts round;
     public final JobRecord record;
@@ -55,7 +55,7 @@ public final class JobFacts implements Located {
         return isBack ? Optional.of(time) : Optional.empty();
     }
 
-    /** With the time that Nonet did not wait for; empty without requests. */
+    /** Returns the longest outage, including the time that Nonet did not wait for. It is empty without requests. */
     public Optional<Duration> longestSilence() {
         return services.stream()
                 .map(service -> releases.stream()
@@ -72,7 +72,7 @@ public final class JobFacts implements Located {
         return !services.isEmpty() || round.check.isPresent() || record.isBatch();
     }
 
-    /** That of the first group that lacks instances, or else of the first. */
+    /** Returns the place of the first group that lacks instances, or else of the first. */
     @Override
     public Origin origin() {
         Comparator<GroupRecord> completeLast = Comparator.comparing(

@@ -4,7 +4,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.RoundRecord;
 
-/** Something that the disturbance itself has seen of a job. */
+/** One {@link JobObservation} together with the facts about its job, as the verdict's rules get it. */
 public record ObservationFacts(JobFacts job, JobObservation observation) {
     public RoundRecord round() {
         return job.round.record;

@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import java.time.Duration;
 
-/** What Nomad did with a bad release of one group. */
+/** Tells what Nomad did with a version of a task group that was broken on purpose, for the verdict's rules. */
 public record ReleaseFacts(RoundRecord round, GroupRecord seen, BadRelease release) implements Located {
     public Group group() {
         return seen.group();

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is true of all jobs of a round. */
+/** The facts that all jobs share in one round, which is one run of a disturbance such as a drain. The verdict's rules read them. */
 public final class RoundFacts {
     public final RoundRecord record;
 

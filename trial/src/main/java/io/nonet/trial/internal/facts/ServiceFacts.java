@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What the requests of one probe show of a job's service. */
+/** Tells what the test requests to one service show about it during a disturbance, for the verdict's rules. */
 public final class ServiceFacts implements Located {
     public final RoundFacts round;
     public final Impact impact;
@@ -29,7 +29,7 @@ public final class ServiceFacts implements Located {
     public final boolean hasFailedTooOften;
     public final boolean wasSilentTooLong;
 
-    /** For how long a new instance failed its requests before it was ready; empty if none did. */
+    /** How long a new instance failed its requests before it was ready; empty if none did. */
     public final Optional<Duration> unready;
 
     /** Empty unless its answers are slow. */
@@ -75,7 +75,7 @@ public final class ServiceFacts implements Located {
                 || (!isBack() && impact.kind() != Kind.OUTAGE);
     }
 
-    /** In this job's file. A probe may also have the blocks of other jobs and versions. */
+    /** Whether the service has a check in this job's file. A probe may also have the blocks of other jobs and versions. */
     public boolean hasCheck() {
         return probe.registrations().stream().anyMatch(block -> !block.checks().isEmpty());
     }

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The requests of a service whose answers are slow.
+ * The requests to a service that responds slowly. They show whether stopping a task cuts off requests in flight.
  *
  * @param answer how long a good answer usually took
  */
 public record SlowAnswers(Requests requests, Duration answer) {
     /** With fewer under way at an instance, it is luck whether one of them is young enough to be cut off. */
     private static final int ENOUGH = 3;
-    /** For clients to learn that an instance is leaving. */
+    /** The time allowed for clients to learn that an instance is leaving. */
     private static final Duration TO_LEARN = Duration.ofSeconds(3);
 
     /** Empty if the service is not slow. */

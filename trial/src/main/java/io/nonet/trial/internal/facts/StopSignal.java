@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record StopSignal(String client, String allocation, String task, long nanos, Duration toStop) {
 
-    /** Those of a group in a round. */
+    /** Returns the stop signals of a group in a round. */
     public static List<StopSignal> of(RoundFacts round, GroupRecord seen) {
         Group group = seen.group();
         List<String> killed = round.events(seen).killedAfterTimeout();

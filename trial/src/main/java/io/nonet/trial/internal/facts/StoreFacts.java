@@ -4,7 +4,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Writes;
 import java.util.List;
 
-/** A service of a group that got numbered records. */
+/** Tells whether a database or API of a task group has kept the numbered test records that Nonet wrote to it during a disturbance. */
 public record StoreFacts(GroupFacts owner, ServiceFacts service, Writes writes) {
     public static List<StoreFacts> of(GroupFacts group) {
         return group.services.stream()

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.facts;
 
-/** Something that a group has shown, and that advice on its settings depends on. */
+/** A kind of trouble that a task group has shown during a disturbance. Advice on the group's settings depends on these. */
 public enum Symptom {
     /** Its requests have failed. Without any: it had no healthy instance. */
     FAILED,

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a group has shown in a round, or what a dry run supposes.
+ * The kinds of trouble that a task group has shown during a disturbance, or that a dry run expects of it.
  *
  * @param instances of its service; 0 without one
  * @param killed a task that Nomad killed since it did not stop in time

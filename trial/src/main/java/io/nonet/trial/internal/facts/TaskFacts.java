@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the tasks of a group tell in a round.
+ * The events and the output of a group's tasks during a disturbance, for the verdict's rules.
  *
  * @param output the last lines of the {@linkplain TaskEvents#firstFailure first task that failed}
  * @param injected the events that Nonet has brought about, and that are therefore no causes

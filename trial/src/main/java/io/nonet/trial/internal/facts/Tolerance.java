@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides what may fail in a round. The verdict and the column {@code MAY FAIL} both follow from it. */
+/**
+ * Decides which failures of a job are acceptable during a disturbance, such as a few lost requests when a task is killed. The verdict and
+ * the column {@code MAY FAIL} both follow from it.
+ */
 public final class Tolerance {
-    /** For a service to learn that a single instance that it needs is back. */
+    /** The time allowed for a service to learn that a single instance that it needs is back. */
     private static final Duration TO_FOLLOW = Duration.ofSeconds(10);
 
     /** Of the stores that Nonet knows, NATS waits longest before it elects: 9 s. A write that is under way runs out of time first. */
@@ -54,7 +57,7 @@ public final class Tolerance {
     /** When single instances were down that the service needs, as far as that is accepted. */
     private final List<Span> acceptedOutages;
 
-    /** For the requests of one probe to these groups. */
+    /** Creates the tolerance for the requests of one probe to these groups. */
     Tolerance(RoundRecord round, Traffic some, List<Group> groups) {
         limits = limitsOf(round, groups);
         requests = some.requests();
@@ -145,7 +148,7 @@ public final class Tolerance {
         return Collections.min(all).words;
     }
 
-    /** The same for a job that was judged. If one of its services has failed, it tells what that has exceeded. */
+    /** Says which requests to a job that was judged may fail, and why. If one of its services has failed, it tells what that has exceeded. */
     public static String words(JobFacts job, JobTried result) {
         if (FindingType.FAILED_REQUESTS.isIn(result) && job.impact.kind() != Kind.CRASH) {
             return job.limits.retries() ? "none after a retry" : Allowance.NONE.words;

@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The time in which trouble of the host or the cluster may have harmed a job. All other time is calm.
+ * The periods of a test in which unplanned trouble of the host or the cluster, such as an overload, may have harmed a job. All other time
+ * is called calm.
  *
  * <p>Trouble reaches on until the jobs' checks have run again. If a task's first failure lies within that reach, it may have been the cause,
  * and so of all that follows. But not if the same goes on happening in calm time, or if the task {@linkplain TaskEvents#failsWithoutWaiting has waited for nothing}.

@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.Collections;
 import java.util.List;
 
-/** How often the work of a group of a batch job was begun and finished. */
+/** Counts how often a group of a batch job has begun and finished its work during a disturbance. */
 public record WorkFacts(GroupFacts owner, TaskEvents events, long begun, long finished) {
     public static List<WorkFacts> of(GroupFacts facts) {
         TaskEvents events = TaskEvents.since(facts.group, List.of(), facts.seen.seen());

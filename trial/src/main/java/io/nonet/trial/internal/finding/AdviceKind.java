@@ -54,7 +54,7 @@ public enum AdviceKind {
         return stanza;
     }
 
-    /** Such as {@code second-instance}. */
+    /** Returns a text such as {@code second-instance}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -929,7 +929,7 @@ public enum FindingType {
         return Stream.of(values()).filter(type -> type.id().equals(id)).findFirst();
     }
 
-    /** That of one finding. A failure that was not held against the job is only a detail. */
+    /** Returns the gravity of one finding. A failure that was not held against the job is only a detail. */
     public static Gravity gravityOf(Finding finding) {
         Gravity usual = of(finding.id()).map(FindingType::gravity).orElse(Gravity.SCOPE);
         return switch (finding.kind()) {
@@ -966,7 +966,7 @@ public enum FindingType {
                 .toList();
     }
 
-    /** Such as {@code failed-requests}. */
+    /** Returns a text such as {@code failed-requests}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -5,7 +5,7 @@ import io.nonet.trial.internal.diagnosis.AdviceFilter;
 import java.util.Set;
 
 /**
- * A piece of advice for one file.
+ * One suggested change of one job file that {@code --fix} tries, with the disturbances whose failures have led to it.
  *
  * @param file its number among the trial's files, from 0
  * @param disturbances the labels of those that led to it

@@ -18,7 +18,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Mends the files of a request by trials of copies. All its trials have one seed. For one use. */
+/**
+ * Implements {@code nonet try --fix}: applies suggested changes to copies of the job files, and tests the copies. All its trials have one
+ * seed. For one use.
+ */
 public final class Fix {
     /** The trial of the files as they are. */
     public final TrialOutcome before;

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the changes with which the jobs do better. For one use.
+ * Searches for the suggested changes with which the jobs survive more disturbances, for {@code nonet try --fix}. For one use.
  *
  * <p>Some changes help only together, and some are advised only once another is made. So it first adds all advice, round by round. Then it
  * leaves out each change in turn, and keeps it only if the jobs miss it. Last it runs all disturbances, since a change may break what worked.
@@ -150,7 +150,7 @@ final class FixSearch {
                 .toList();
     }
 
-    /** Those of the changes that the jobs would miss. */
+    /** Returns the changes that the jobs would miss. */
     private List<Change> withoutNeedless(List<Change> changes) {
         if (changes.isEmpty()) {
             return changes;

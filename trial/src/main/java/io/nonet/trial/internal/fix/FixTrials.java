@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is known of each version of the job files. Runs a trial for what is asked and not known yet. */
+/** Caches the test results of each version of the job files for {@code nonet try --fix}. It runs a trial only for a result that is not known yet. */
 final class FixTrials {
     /** An inconclusive disturbance gets one more run. */
     private static final int MOST_RUNS = 2;
@@ -121,7 +121,7 @@ final class FixTrials {
         return compareKnown(without, with, disturbances);
     }
 
-    /** The same without a trial. */
+    /** Compares by the results that are known, without running a trial. */
     Improvement compareKnown(List<Change> without, List<Change> with, Set<String> disturbances) {
         Known before = known(without);
         Known after = known(with);

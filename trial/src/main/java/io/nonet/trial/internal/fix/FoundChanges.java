@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code --fix} has found.
+ * The changes that {@code nonet try --fix} has tried, and which of them it keeps.
  *
  * @param decisions one for each change that was advised, in the order in which they came up
  * @param after a trial of the kept changes with all disturbances; empty if none was kept, or the search has not got that far

@@ -26,7 +26,7 @@ enum Improvement {
     /** And the failed requests to a quarter and by this many. */
     private static final int CLEAR_REQUESTS = 50;
 
-    /** For one job in one disturbance. */
+    /** Compares the results for one job in one disturbance. */
     static Improvement of(JobTried without, JobTried with) {
         if (!isConclusive(without) || !isConclusive(with)) {
             return UNKNOWN;
@@ -56,7 +56,7 @@ enum Improvement {
         return result.verdict() == Verdict.PASSED || result.verdict() == Verdict.FAILED || result.cameBackUnchecked();
     }
 
-    /** That of its gravest failure. */
+    /** Returns the gravity of its gravest failure. */
     private static Gravity gravity(JobTried result) {
         if (result.verdict() != Verdict.FAILED) {
             return Gravity.DETAIL;

@@ -18,7 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the changes with which jobs start at all. One mistake may hide the next, so it adds changes until they do.
+ * Finds the changes of job files with which jobs start at all, for {@code nonet try --fix}. One mistake may hide the next, so it adds
+ * changes until they do.
  *
  * @param trial of the files with some changes
  */

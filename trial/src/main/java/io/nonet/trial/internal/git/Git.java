@@ -30,7 +30,7 @@ public record Git(Path folder, Map<String, String> variables) {
      * @param complaint its standard error, or why it did not run
      */
     public record Answer(boolean hasSucceeded, String output, String complaint) {
-        /** Its output without the end of the line; empty if it has failed. */
+        /** Returns its output without the end of the line; empty if it has failed. */
         public Optional<String> line() {
             return Optional.of(output.replaceFirst("\\n\\z", "")).filter(any -> hasSucceeded);
         }

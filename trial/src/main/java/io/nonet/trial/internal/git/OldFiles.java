@@ -58,7 +58,7 @@ public final class OldFiles implements AutoCloseable {
         return root;
     }
 
-    /** With the files that it reads, and the files of variables that the revision has, as they were. */
+    /** Returns a job file with the files that it reads, and the files of variables that the revision has, as they were. */
     private static JobFile inRevision(String name, Revision revision, JobFile file) throws IOException {
         Path path = file.path()
                 .filter(Files::exists)

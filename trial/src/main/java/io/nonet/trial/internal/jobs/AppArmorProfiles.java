@@ -29,7 +29,7 @@ public final class AppArmorProfiles {
             List.of("grep", "-qs", "Y", "/sys/module/apparmor/parameters/enabled");
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
 
-    /** For the old task to stop, and for an entrypoint to reach its program. The clients have the images by now. */
+    /** The time allowed for the old task to stop, and for an entrypoint to reach its program. The clients have the images by now. */
     private static final Duration TO_FAIL_AGAIN = Duration.ofSeconds(30);
 
     private final Cluster cluster;

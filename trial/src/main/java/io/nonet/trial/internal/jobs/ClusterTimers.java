@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The timers of a trial's cluster. They are read once, before anything is measured.
+ * The heartbeat, election and gossip timers of the cluster on which jobs are tested. They are read once, before anything is measured.
  *
  * @param servers of Nomad
  * @param consul of Consul's servers, if it has any

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Finds the {@link StartBlocker}s of new allocations, of a start or of a release, in their checks and their events. Not thread-safe. */
+/** Watches the checks and events of new allocations for a {@link StartBlocker}, a reason why they may never become healthy. Not thread-safe. */
 public final class StartBlockerWatch {
     /** As many lives as Nomad gives a task by default. */
     private static final int MOST_KILLS = 3;

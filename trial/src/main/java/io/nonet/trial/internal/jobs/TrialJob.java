@@ -47,9 +47,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One job of a trial on one cluster. Its methods ask Nomad and Consul, and throw a {@link ClientException} if these do not answer. */
+/**
+ * One of the user's jobs while a trial ({@code nonet try}) runs it on one cluster. Its methods ask Nomad and Consul, and throw a
+ * {@link ClientException} if these do not answer.
+ */
 public final class TrialJob {
-    /** For a client that is back to report what it has done meanwhile. */
+    /** The time allowed for a client that is back to report what it has done meanwhile. */
     private static final Duration TO_HEAR_OF_ALL_RUNS = Duration.ofSeconds(3);
 
     /** The name of its file. */
@@ -111,7 +114,7 @@ public final class TrialJob {
         return new ClientTimes(clients.maxKillTimeout(), timers.servers().heartbeatInterval());
     }
 
-    /** That in its file. */
+    /** Returns the ID in its file. */
     public String id() {
         return submitted.id();
     }
@@ -239,7 +242,7 @@ public final class TrialJob {
     }
 
     /**
-     * The same for some of the allocations.
+     * Works like the overload above, but for some of the allocations.
      *
      * @param excused the groups that need only the instances that Nomad has placed
      */
@@ -247,7 +250,7 @@ public final class TrialJob {
         return shortcomings(health(), counts, excused);
     }
 
-    /** The same for health that was read before. */
+    /** Works like the overload above, but for health that was read before. */
     Optional<String> shortcomings(
             List<AllocationHealth> all, Predicate<Allocation> counts, Map<Group, String> excused) {
         if (isBatch()) {

@@ -46,12 +46,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
+/**
+ * The user's jobs while a trial ({@code nonet try}) runs them on one cluster. It plans them, starts them in the order of their
+ * dependencies, and waits for them.
+ */
 public final class TrialJobs {
     private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
     private static final int MOST_RELAPSES = 3;
 
-    /** In the order of their files, each in the version that runs or is being rolled out. */
+    /** The jobs in the order of their files, each in the version that runs or is being rolled out. */
     public final List<TrialJob> all;
 
     public final ClusterTimers timers;
@@ -98,7 +101,7 @@ public final class TrialJobs {
     }
 
     /**
-     * The same for a cluster that keeps its data, and may run earlier versions of the jobs.
+     * Plans the jobs on a cluster that keeps its data, and may run earlier versions of them.
      *
      * @param refused gets each job that the clients cannot run, which is then left out
      */
@@ -172,7 +175,7 @@ public final class TrialJobs {
         return others.stream().filter(other -> other.id().equals(job.id())).findFirst();
     }
 
-    /** Those of both versions, if the jobs have two. */
+    /** Returns the groups of both versions, if the jobs have two. */
     public List<Group> groupsOfAllVersions() {
         return Stream.concat(all.stream(), others.stream())
                 .flatMap(job -> job.groups.stream())
@@ -462,7 +465,7 @@ public final class TrialJobs {
         return awaitHealthy(what, limit, probes, () -> now);
     }
 
-    /** The same for jobs that somebody has watched: the time since the last change counts. */
+    /** Waits for the health of jobs that somebody has watched, so that the time since the last change counts. */
     public Optional<String> awaitHealthy(
             String what, Duration limit, Collection<ServiceProbe> probes, LongSupplier lastChange) {
         return awaitHealthy(what, limit, probes, lastChange, job -> {});
@@ -534,7 +537,7 @@ public final class TrialJobs {
         remove(cluster, all.stream().map(job -> job.running).toList());
     }
 
-    /** The same for any jobs that were submitted. */
+    /** Removes any jobs that were submitted. */
     public static void remove(Cluster cluster, List<RunningJob> jobs) {
         jobs.forEach(job -> job.nomad().jobs().stop(job.id(), true));
         Duration toStop = AgentSystem.nomad(cluster)

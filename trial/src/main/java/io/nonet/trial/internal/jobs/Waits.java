@@ -54,7 +54,7 @@ public record Waits(Timeline timeline) {
     }
 
     /**
-     * The same for a condition that must then hold for some time.
+     * Works like the overload above, but for a condition that must then hold for some time.
      *
      * @throws InconclusiveException if the agents did not answer at the limit
      */

@@ -29,7 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the user's check around one disturbance. Without a check it does nothing. */
+/** Runs the user's own check ({@code --check}) before, during and after one disturbance. Without a check it does nothing. */
 public final class CheckRuns implements AutoCloseable {
     /** A service may pass its health check long before it is ready. */
     public static final Duration WARM_UP = Duration.ofMinutes(1);
@@ -61,7 +61,7 @@ public final class CheckRuns implements AutoCloseable {
         this.waits = new Waits(timeline);
     }
 
-    /** For work that is unfinished during the disturbance. */
+    /** Runs the check only before and after the disturbance, for work that is unfinished during it. */
     public void onlyBeforeAndAfter() {
         runsDuring = false;
     }

@@ -25,7 +25,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Watches for trouble that no disturbance has caused, as on a host that is overloaded. It notes when that was. */
+/**
+ * Watches the cluster for trouble that no disturbance has caused, such as an overloaded host, and records when it happened. Jobs are not
+ * blamed for failures in that time.
+ */
 public final class ClusterWatch implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(500);
     /** As long as a result allows for a busy machine. */

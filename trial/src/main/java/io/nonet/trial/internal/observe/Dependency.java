@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A group that needs a service of another.
+ * A task group that calls a service of another group.
  *
  * @param wasSeen whether it has called; if not, its file only looks the service up
  */

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** Follows what the instances of the jobs write, from their start on. */
+/** Tracks the files that the jobs' allocations write, from their start on, so that lost data can be detected. */
 public final class Disks {
     /** Instances of a group are alike, and a look at one costs a command on its client. */
     private static final int MOST_PER_GROUP = 12;

@@ -13,7 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells from the times of a sound control whether a host is too busy to judge a job on. Not thread-safe. */
+/** Tells whether the host is too busy to judge a job on. It goes by the response times of a baseline that is known to work. Not thread-safe. */
 final class HostLoad {
     /** As much as the relay's control does. */
     private static final Duration WORK = Duration.ofMillis(20);

@@ -53,7 +53,7 @@ public final class JobWatch implements AutoCloseable {
     /** The allocations that have run since the watch began, by their ids. */
     private final Map<String, Allocation> known = new ConcurrentHashMap<>();
 
-    /** Those that have ended, and were then seen without a process. */
+    /** The allocations that have ended, and were then seen without a process. */
     private final Set<String> gone = new HashSet<>();
 
     private final Set<String> endedBefore;

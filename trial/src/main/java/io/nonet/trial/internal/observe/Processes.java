@@ -19,7 +19,7 @@ public final class Processes {
                 .contains(allocation.id());
     }
 
-    /** Those of each task that has any. Processes whose task is not known are under the empty name. */
+    /** Returns the processes of each task that has any. Processes whose task is not known are under the empty name. */
     public static Map<String, TaskProcesses> byTask(Cluster cluster, Allocation allocation) {
         Map<String, TaskProcesses> tasks = new HashMap<>();
         AllocationsScript.run(Machine.of(cluster, allocation.nodeName()), List.of("sockets", allocation.id()))

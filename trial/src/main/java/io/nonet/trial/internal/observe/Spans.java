@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** When problems were seen, from repeated looks at them. Safe for use by several threads. */
+/** Records by repeated polling from when to when each problem was seen. Safe for use by several threads. */
 public final class Spans<T> {
     private final ProblemAges<T> ages = new ProblemAges<>();
     private final Map<T, Long> first = new HashMap<>();
@@ -29,7 +29,7 @@ public final class Spans<T> {
                 .map(longest -> new Span(first.getOrDefault(problem, 0L), last.getOrDefault(problem, 0L), longest));
     }
 
-    /** Those of all problems that were seen. */
+    /** Returns the spans of all problems that were seen. */
     public synchronized Map<T, Span> all() {
         return first.keySet().stream().collect(Collectors.toMap(problem -> problem, problem -> of(problem)
                 .orElseThrow()));

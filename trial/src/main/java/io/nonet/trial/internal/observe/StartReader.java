@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads what there is to see of an instance that starts. What a client does not tell is left empty. */
+/** Collects the evidence about a starting allocation, such as its logs, ports and checks. What a client does not tell is left empty. */
 public final class StartReader {
     private StartReader() {}
 

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.round;
 import java.time.Duration;
 
 /**
- * What Nomad did with a version in which one group was broken on purpose.
+ * Records what Nomad did with a version of a job in which one task group was broken on purpose.
  *
  * @param group the name of that group
  * @param lost how many of its old instances Nomad stopped for it
@@ -33,7 +33,7 @@ public record BadRelease(
             this.words = words;
         }
 
-        /** Such as {@code a version that never starts}. */
+        /** Returns a text such as {@code a version that never starts}. */
         public String version() {
             return "a version that " + words;
         }

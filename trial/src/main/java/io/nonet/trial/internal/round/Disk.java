@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What an instance has written, at one moment.
+ * The files that an allocation has written, at one moment.
  *
  * @param storages the names of all that it writes to: its disk, its volumes, its container, paths of its client
  * @param files by keys, which stay the same for a replacement, and whether or not a task runs
@@ -53,15 +53,15 @@ public record Disk(
 
     /** Where a file lies. */
     public enum Place {
-        /** In {@code alloc/data}, which Nomad offers for data. */
+        /** The file is in {@code alloc/data}, which Nomad offers for data. */
         DATA,
-        /** In a task's {@code local}. */
+        /** The file is in a task's {@code local}. */
         LOCAL,
-        /** In a host volume, or anything else that the job file mounts into a task. */
+        /** The file is in a host volume, or anything else that the job file mounts into a task. */
         VOLUME,
-        /** In a volume that an image declares, which each container gets anew. */
+        /** The file is in a volume that an image declares, which each container gets anew. */
         UNNAMED_VOLUME,
-        /** In a folder of the client that a task of the driver {@code raw_exec} names. */
+        /** The file is in a folder of the client that a task of the driver {@code raw_exec} names. */
         HOST_PATH,
         /** Elsewhere in the allocation's folder, or in a container's own file system. */
         OTHER

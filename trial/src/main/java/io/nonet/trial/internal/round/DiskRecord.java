@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The files of a group's instances in a round.
+ * Records how the files of a group's allocations have changed during one disturbance.
  *
  * @param first what each of them had when it was first seen healthy, by the id of its allocation
  * @param changes one for each time that the group was disturbed and came back

@@ -1,6 +1,9 @@
 package io.nonet.trial.internal.round;
 
-/** What a disturbance does, as far as a verdict or an advice depends on it. */
+/**
+ * The effects that a disturbance can have on jobs, such as killing a task. Verdicts and advice depend on these, and never on a
+ * disturbance's name.
+ */
 public enum DisturbanceEffect {
     /** It kills a task. */
     KILLS_TASK,

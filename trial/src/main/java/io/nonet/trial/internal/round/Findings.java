@@ -18,16 +18,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Gives findings and advice their lines, and tells what findings amount to. */
+/**
+ * Helpers for findings, the entries of a job's test result. They attach lines of the job file to findings and advice, and tell whether
+ * findings amount to a failure.
+ */
 public final class Findings {
     private Findings() {}
 
-    /** The same finding at a block, unless it has its line already. */
+    /** Returns the finding placed at a block, unless it has its line already. */
     public static Finding at(Origin block, Finding finding) {
         return at(List.of(), block, finding);
     }
 
-    /** The same, and about that block if it is in one of these groups of a job. */
+    /** Returns the finding placed at a block, and about that block if it is in one of these groups of a job. */
     public static Finding at(List<Group> groups, Origin block, Finding finding) {
         if (finding.location().isPresent() || finding.subject().isPresent()) {
             return finding;
@@ -106,7 +109,7 @@ public final class Findings {
         return changed(failure, reason, true);
     }
 
-    /** The same result with one more note. */
+    /** Returns the result with one more note. */
     public static JobTried with(JobTried result, Finding note) {
         return changed(result, note, false);
     }

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A group of a job that gets allocations.
+ * A task group of a job under test, with its count and settings. Only groups that get allocations have one.
  *
  * @param job the job's id
  * @param isSystem whether it runs on each client, in a job of the type {@code system} or {@code sysbatch}
@@ -46,7 +46,7 @@ public record Group(
         boolean isBatch,
         ClientTimes clients) {
 
-    /** For how long a caller goes on using an instance that has left the catalog. */
+    /** How long a caller goes on using an instance that has left the catalog. */
     public static final Duration CALLERS_LAG = Duration.ofSeconds(1);
 
     /** What a program gets to start. */
@@ -69,7 +69,7 @@ public record Group(
                 job.id(), job.isEverywhere(), job.update(), block, count, nomad, job.isBatch(), ClientTimes.DEFAULT);
     }
 
-    /** Those that these jobs would have in a cluster, before Nomad has planned them. */
+    /** Returns the groups that these jobs would have in a cluster, before Nomad has planned them. */
     public static List<Group> allOf(List<JobModel> jobs, Topology topology) {
         return jobs.stream()
                 .flatMap(job -> job.groups().stream()
@@ -85,12 +85,12 @@ public record Group(
                 .toList();
     }
 
-    /** The same group in a job that Nomad has launched from its own. */
+    /** Returns this group as it is in a job that Nomad has launched from its own. */
     public Group in(String launch) {
         return new Group(launch, isSystem, jobUpdate, block, count, nomad, isBatch, clients);
     }
 
-    /** The same group on clients with these settings. */
+    /** Returns this group on clients with these settings. */
     public Group on(ClientTimes times) {
         return new Group(job, isSystem, jobUpdate, block, count, nomad, isBatch, times);
     }
@@ -162,8 +162,8 @@ public record Group(
     }
 
     /**
-     * For how long an instance goes on after one of its services was removed. Nomad removes the services of a task only when it stops that
-     * task, which is after the group's delay.
+     * Returns for how long an instance goes on after one of its services was removed. Nomad removes the services of a task only when it
+     * stops that task, which is after the group's delay.
      */
     public Duration shutdownDelay(ServiceBlock service) {
         return service.task().map(this::shutdownDelay).orElseGet(this::shutdownDelay);
@@ -312,7 +312,7 @@ public record Group(
                 && replacements().filter(fitTheInterval).isPresent();
     }
 
-    /** Its task of this name; empty for one that Nomad adds. */
+    /** Returns its task of this name; empty for one that Nomad adds. */
     public Optional<TaskBlock> task(String name) {
         return block.tasks().stream().filter(task -> task.name().equals(name)).findFirst();
     }

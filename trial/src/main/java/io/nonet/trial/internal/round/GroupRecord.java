@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What happened to one group in a round.
+ * Records what happened to one task group in a round, which is one run of a disturbance such as a drain.
  *
  * @param pinnedTo the only client that may run it, in a cluster of several
  * @param wasSpared whether the disturbance hits single groups, and not this one

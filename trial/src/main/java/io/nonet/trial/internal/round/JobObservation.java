@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What only a disturbance itself can see of a job, since it needs the moment. The judge says what it means. Saved rounds have the names
- * of these types and of their parts, so those cannot change.
+ * A fact about a job that a disturbance records while it runs, because it cannot be seen afterwards. The verdict's rules decide what it
+ * means. Saved rounds contain the simple names of the nested types and of their components, so those must not be renamed.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
 public sealed interface JobObservation {

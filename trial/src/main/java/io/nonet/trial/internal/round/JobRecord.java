@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What happened to one job in a round.
+ * Records what happened to one job in a round, which is one run of a disturbance such as a drain.
  *
  * @param file the name of its file
  * @param missingServices a sentence for each service that it looks up in vain

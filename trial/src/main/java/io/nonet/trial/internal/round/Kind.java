@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.round;
 
-/** What a disturbance does to a job, and so what the job must show. */
+/** How severely a disturbance affects a job, which decides what the job must withstand to pass. */
 public enum Kind {
     /** Instances crash: their requests may fail, but others must answer. */
     CRASH,

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the user accepts.
+ * The user's limits for a job's verdict, such as the time-out of a request and the longest acceptable outage.
  *
  * @param hold how much longer each fault is kept
  * @param maxOutage how long a service or a single instance may be down; empty if the user did not say
@@ -67,7 +67,7 @@ public record Limits(
         return maxOutage.orElse(DEFAULT.oneLostRequest());
     }
 
-    /** The same for clients of which one waited this long for an answer: all may have been waiting so. */
+    /** Returns that time for clients of which one waited this long for an answer, since all may have been waiting so. */
     Duration acceptableSilence(Duration slowestRequest) {
         return maxOutage.orElse(Collections.max(List.of(acceptableOutage(), slowestRequest.plus(FOR_A_BUSY_MACHINE))));
     }
@@ -76,7 +76,7 @@ public record Limits(
         return outage.compareTo(acceptableOutage()) > 0;
     }
 
-    /** For an outage that has no limit unless the user gave one. */
+    /** Whether an outage is too long, which has no limit unless the user gave one. */
     public boolean exceedsMaxOutage(Duration outage) {
         return maxOutage.isPresent() && isTooLong(outage);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Tells which groups are members of one thing, such as the servers of one etcd. */
+/** Tells which task groups form one replicated system together, such as the servers of one etcd. */
 public final class Members {
     private final List<Group> all;
     /** The positions of the groups that have each service. */

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Numbers and names in the sentences of a result. */
+/** Formats the numbers, times and names in the sentences of a test result. */
 public final class Phrases {
     private static final int MOST_LISTED = 3;
     private static final int LONGEST_QUOTE = 200;
@@ -18,12 +18,12 @@ public final class Phrases {
         return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1e3);
     }
 
-    /** In minutes if it is that long. */
+    /** Formats a time, in minutes if it is that long. */
     public static String time(Duration time) {
         return time.toSeconds() < 120 ? time.toSeconds() + " s" : Math.round(time.toSeconds() / 60.0) + " min";
     }
 
-    /** Such as {@code 1 file} or {@code 2 files}. */
+    /** Returns a text such as {@code 1 file} or {@code 2 files}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
@@ -47,13 +47,13 @@ public final class Phrases {
         return Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
     }
 
-    /** Such as {@code job web: failed}. */
+    /** Returns a text such as {@code job web: failed}. */
     public static String verdict(JobTried result) {
         return "job " + result.details().orElseThrow().job() + ": "
                 + result.verdict().name().toLowerCase(Locale.ROOT);
     }
 
-    /** Such as {@code web.web[0] on nomad-client-1}. */
+    /** Returns a text such as {@code web.web[0] on nomad-client-1}. */
     public static String name(Allocation allocation) {
         return allocation.name() + " on " + allocation.nodeName();
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** Follows a relation, such as who looks up whom, through any number of steps. */
+/** Computes the transitive closure of a relation, such as which services call which. */
 public final class Reach {
     private Reach() {}
 

@@ -81,7 +81,7 @@ public record RecordRequests(ServiceRequest write, ServiceRequest read) {
         return !(read.path() + read.body()).contains(NUMBER) && !has(FROM_ANSWER, read);
     }
 
-    /** Without their bodies, which may be secret. */
+    /** Leaves out their bodies, which may be secret. */
     @Override
     public String toString() {
         return write + " -> " + read;

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The requests of one probe during some time, and what they show.
+ * The test requests that one {@link ServiceProbe} has sent during a period, with statistics about their failures.
  *
  * @param all those that have ended
  * @param from the beginning of that time, on the timeline
@@ -39,7 +39,7 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
     private static final int ENOUGH = 40;
 
     public static final Duration LONG_ENOUGH = Duration.ofSeconds(2);
-    /** For services that take seconds to answer. */
+    /** The number of requests that is enough for services that take seconds to answer. */
     private static final int ENOUGH_IF_SLOW = 8;
 
     /** A service that is slow, or has failed, must answer well for so long. One that fails now and then may do so for a moment. */
@@ -65,7 +65,7 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
                 Math.max(from, to));
     }
 
-    /** Those of a part of the time, up to the first that had not ended then. */
+    /** Returns the requests of a part of the time, up to the first that had not ended then. */
     public Requests within(long begin, long end) {
         List<Answered> later =
                 all.stream().filter(request -> request.startNanos() >= begin).toList();

@@ -38,7 +38,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Turns a round into an observation of the run, and back. Fields that an older round lacks are read as empty. */
+/**
+ * Converts a {@link RoundRecord}, the record of one disturbance, to JSON for the run file, and back. Fields that an older round lacks are
+ * read as empty.
+ */
 public final class RoundJson {
     private static final JsonSetter.Value EMPTY = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
     private static final JsonMapper MAPPER = JsonMapper.builder()

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What happened to the jobs during one disturbance: all that their verdict depends on.
+ * Records everything that happened to the jobs in a round, which is one run of a disturbance such as a drain. Their verdict depends on
+ * nothing else.
  *
  * @param disturbance such as {@code drained-client}; several with commas if they shared the round
  * @param evidence what shows that it took effect
@@ -82,7 +83,7 @@ public record RoundRecord(
         }
     }
 
-    /** The same with what is known of the groups' files now. */
+    /** Returns a copy with what is known of the groups' files now. */
     public RoundRecord withDisks(Function<Group, DiskRecord> disks) {
         List<JobRecord> changed = jobs.stream()
                 .map(job -> job.with(job.groups().stream()
@@ -103,7 +104,7 @@ public record RoundRecord(
                 service);
     }
 
-    /** The same if recovery had been the goal. */
+    /** Returns the record as it would be if recovery had been the goal. */
     public RoundRecord withRecovery() {
         return new RoundRecord(
                 disturbance,
@@ -123,7 +124,7 @@ public record RoundRecord(
         return service.map(name::equals).orElse(true);
     }
 
-    /** Those of all jobs. */
+    /** Returns the groups of all jobs. */
     public List<GroupRecord> groups() {
         return jobs.stream().flatMap(job -> job.groups().stream()).toList();
     }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What clients send to a service.
+ * Describes the request that Nonet's test clients send to a service again and again.
  *
  * @param registrations the blocks in the job files whose instances get it; all have one name and one provider
  * @param isChosen whether the user asked for it; if not, it repeats a check
@@ -38,7 +38,7 @@ public record ServiceProbe(
         this(registrations, call, isChosen, false, Optional.empty());
     }
 
-    /** The same for a guessed request that the service does have. An error such as 404 is a failure then. */
+    /** Returns a copy for a guessed request that the service turns out to have. An error such as 404 is a failure then. */
     public ServiceProbe withoutExcuse() {
         Call own = new Call(
                 call.protocol, call.tls, call.method, call.path, call.body, call.headers, call.port, call.serverName);
@@ -50,8 +50,8 @@ public record ServiceProbe(
     }
 
     /**
-     * The same for the instances of an older version, too. If their checks differ, neither is a request that both must answer, so clients only
-     * connect. Empty if that version does not have the service.
+     * Returns a copy that also asks the instances of an older version. If their checks differ, neither is a request that both must answer,
+     * so clients only connect. Empty if that version does not have the service.
      *
      * @param older the probes of its {@linkplain #ofChecks checks}
      */
@@ -82,12 +82,12 @@ public record ServiceProbe(
         return speaking(Protocol.WRITES, protocol, false);
     }
 
-    /** The same by the user's own requests. */
+    /** Returns a probe that writes numbered records by the user's own requests. */
     public ServiceProbe writingOverHttp() {
         return speaking(Protocol.WRITES, "HTTP", true);
     }
 
-    /** The same for a replica, which takes no writes. */
+    /** Returns a probe that only logs in, for a replica, which takes no writes. */
     public ServiceProbe loggingIn(String protocol) {
         return speaking(Protocol.LOGINS, protocol, false);
     }
@@ -98,7 +98,7 @@ public record ServiceProbe(
     }
 
     public enum Protocol {
-        /** In the order in which their answers say most about a service. */
+        /** These are in the order in which their answers say most about a service. */
         HTTP,
         GRPC,
         TCP,
@@ -222,7 +222,7 @@ public record ServiceProbe(
                     like.serverName);
         }
 
-        /** Without headers and body, which may be secret. */
+        /** Leaves out headers and body, which may be secret. */
         @Override
         public String toString() {
             String how = (tls ? " over TLS" : "") + (port.isEmpty() ? "" : " at port " + port);
@@ -275,7 +275,7 @@ public record ServiceProbe(
                         + ", since no job has a service with a fixed name and a port"));
     }
 
-    /** For each service that can be asked what its best check does. */
+    /** Returns a probe for each service that can be asked, which sends what its best check does. */
     public static List<ServiceProbe> ofChecks(List<Group> groups) {
         Map<Lookup, List<ServiceBlock>> byName = groups.stream()
                 .flatMap(group ->
@@ -363,7 +363,7 @@ public record ServiceProbe(
         return speaksHttp() || call.protocol() == Protocol.GRPC;
     }
 
-    /** Those of a group's services that some probes ask; all if there is no probe. */
+    /** Returns those services of a group that some probes ask, or all if there is no probe. */
     public static List<ServiceBlock> asked(Group group, List<ServiceProbe> probes) {
         return group.services().stream()
                 .filter(service -> probes.isEmpty()
@@ -382,7 +382,7 @@ public record ServiceProbe(
                 && one.origin().pointer().equals(other.origin().pointer());
     }
 
-    /** Such as {@code GET /health of service web}. */
+    /** Returns a text such as {@code GET /health of service web}. */
     @Override
     public String toString() {
         if (through.isPresent()) {

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.round;
 import java.time.Duration;
 
 /**
- * When a problem was seen.
+ * The first and the last time at which a problem was seen, and its longest stretch.
  *
  * @param first on the timeline
  * @param longest the longest time that it lasted without a break

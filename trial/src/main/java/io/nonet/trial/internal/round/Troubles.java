@@ -3,7 +3,7 @@ package io.nonet.trial.internal.round;
 import java.util.List;
 
 /**
- * All trouble during a round, or during the start of the jobs. There was some.
+ * All periods of unplanned {@link Trouble} during one disturbance, or during the start of the jobs. There is at least one.
  *
  * @param begin of that time, on the timeline
  * @param all in the order in which it was seen
@@ -23,7 +23,7 @@ public record Troubles(long begin, long end, List<Trouble> all) {
         return end > begin;
     }
 
-    /** Those of the longest. */
+    /** Describes the longest trouble. */
     public String words() {
         return all.stream()
                 .reduce((one, next) -> next.to() - next.from() > one.to() - one.from() ? next : one)

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of the numbered records that Nonet wrote to a service.
+ * Tells how many of the numbered test records that Nonet wrote to a service were acknowledged, and how many of these were lost.
  *
  * @param task that runs the server; empty if that is not known
  * @param acknowledged in this round and the earlier ones, without those that were found lost before

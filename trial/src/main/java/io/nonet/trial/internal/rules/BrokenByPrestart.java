@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Old instances that nobody had told to stop began to answer with errors once a new one had run its prestart task. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: old instances that nobody had told to
+ * stop began to answer with errors once a new one had run its prestart task.
+ */
 final class BrokenByPrestart implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
@@ -46,7 +49,7 @@ final class BrokenByPrestart implements Rule<GroupFacts> {
         return facts.events.of(type).filter(one -> facts.seen.before().stream().noneMatch(one::isOf));
     }
 
-    /** Those that had answered before any new instance had started. */
+    /** Returns the targets that had answered before any new instance had started. */
     private static Set<String> oldTargets(GroupFacts facts) {
         long firstStart = ofNew(facts, EventType.STARTED)
                 .filter(facts.events::isLasting)

@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation.CanaryRequests;
 import io.nonet.trial.internal.round.Phrases;
 
-/** Tells whether canaries got requests before their promotion. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells whether canaries got requests before their promotion. */
 final class CanaryTraffic implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

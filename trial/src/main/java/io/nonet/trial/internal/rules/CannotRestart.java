@@ -7,7 +7,10 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.TaskEvent;
 
-/** A killed task failed until Nomad gave it up. A replacement heals that only after all tasks of the instance have lost their files. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a killed task failed until Nomad gave
+ * it up. A replacement heals that only after all tasks of the instance have lost their files.
+ */
 final class CannotRestart implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

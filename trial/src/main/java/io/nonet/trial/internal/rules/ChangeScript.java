@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 
-/** A template's {@code change_script} has failed. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a template's {@code change_script} has
+ * failed.
+ */
 final class ChangeScript implements Rule<TaskFacts> {
     @Override
     public void check(TaskFacts tasks, Report report) {

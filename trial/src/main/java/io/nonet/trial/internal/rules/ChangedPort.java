@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation.Replaced;
 import java.util.List;
 
-/** After a release, no job has a static port any more. Nonet's requests follow a service to any port, but other callers do not. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: after a release, no job has a static
+ * port any more. Nonet's requests follow a service to any port, but other callers do not.
+ */
 final class ChangedPort implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

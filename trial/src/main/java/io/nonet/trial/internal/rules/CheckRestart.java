@@ -4,7 +4,10 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** A {@code check_restart} has restarted a task. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a {@code check_restart} has restarted
+ * a task.
+ */
 final class CheckRestart implements Rule<TaskFacts> {
     @Override
     public void check(TaskFacts tasks, Report report) {

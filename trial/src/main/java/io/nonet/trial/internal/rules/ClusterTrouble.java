@@ -24,7 +24,10 @@ import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.Troubles;
 import java.util.List;
 
-/** An excuse: after trouble that nobody has ordered, only the failures stand that it does not explain. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It discards failures that are not the job's fault: after
+ * trouble that no disturbance has caused, only the failures stand that it does not explain.
+ */
 final class ClusterTrouble implements Rule<JobFacts> {
     /** Half of the shortest time that requests get to succeed again. */
     private static final int FAILING_SECONDS = 15;

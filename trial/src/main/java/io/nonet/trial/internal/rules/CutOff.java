@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A stop has cut off the requests of a slow service, although other instances went on. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a stop has cut off the requests of a
+ * slow service, although other instances went on.
+ */
 final class CutOff implements Rule.OfSettings<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

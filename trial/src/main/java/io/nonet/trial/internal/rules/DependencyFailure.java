@@ -17,7 +17,10 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.List;
 import java.util.Optional;
 
-/** A group must go on answering while its calls to a service are broken, and so must the groups that call it. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It checks that this holds: a group must go on answering
+ * while its calls to a service are broken, and so must the groups that call it.
+ */
 final class DependencyFailure implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

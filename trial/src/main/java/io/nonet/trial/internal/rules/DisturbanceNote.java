@@ -4,7 +4,7 @@ import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.JobObservation;
 
-/** Passes on what a disturbance tells of itself. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It passes on what a disturbance tells of itself. */
 final class DisturbanceNote implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

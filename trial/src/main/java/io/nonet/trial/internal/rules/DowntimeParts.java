@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.stream.Collectors;
 
-/** Tells what the outage of a single instance was made of. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells what the outage of a single instance was made of. */
 final class DowntimeParts implements Rule<Downtime> {
     @Override
     public void check(Downtime downtime, Report report) {

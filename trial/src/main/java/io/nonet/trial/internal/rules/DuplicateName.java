@@ -7,7 +7,10 @@ import io.nonet.trial.internal.facts.JobFacts;
 import java.util.Collections;
 import java.util.List;
 
-/** Several allocations of a service job have one name. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: several allocations of a service job
+ * have one name.
+ */
 final class DuplicateName implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

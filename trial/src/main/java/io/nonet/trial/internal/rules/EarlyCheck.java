@@ -8,7 +8,10 @@ import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 
-/** A new instance was listed as healthy before it could answer. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a new instance was listed as healthy
+ * before it could answer.
+ */
 final class EarlyCheck implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

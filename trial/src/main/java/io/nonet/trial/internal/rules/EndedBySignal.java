@@ -7,7 +7,10 @@ import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.facts.TaskFacts;
 import java.time.Duration;
 
-/** A task ended just after Nomad had sent it a signal that was not meant to end it. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a task ended just after Nomad had sent
+ * it a signal that was not meant to end it.
+ */
 final class EndedBySignal implements Rule<TaskFacts> {
     private static final Duration TO_END = Duration.ofSeconds(2);
 

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The user's check has failed. Where that is tolerated, it is only noted. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the user's check has failed. Where
+ * that is tolerated, it is only noted.
+ */
 final class FailedCheck implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Tells in which phases of a rollout requests failed. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells in which phases of a rollout requests failed. */
 final class FailedPhases implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

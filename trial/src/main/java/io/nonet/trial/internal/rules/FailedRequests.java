@@ -5,7 +5,7 @@ import static io.nonet.trial.internal.finding.FindingType.FAILED_REQUESTS;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Requests;
 
-/** Requests have failed that must not. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: requests have failed that must not. */
 final class FailedRequests implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {

@@ -10,7 +10,10 @@ import io.nonet.trial.internal.advice.UnseenChanges;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
 
-/** Repeats what a dry run says of values that a task never sees, and of a count that undoes its scaling. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It repeats what a dry run says of values that a task never
+ * sees, and of a count that undoes its scaling.
+ */
 final class FileNotes implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

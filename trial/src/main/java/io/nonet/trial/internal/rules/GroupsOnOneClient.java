@@ -9,7 +9,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.List;
 import java.util.Set;
 
-/** Nomad keeps only the instances of one group apart. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. Nomad keeps only the instances of one group apart. */
 final class GroupsOnOneClient implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

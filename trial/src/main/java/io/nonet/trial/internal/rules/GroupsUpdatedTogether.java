@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Span;
 import java.util.List;
 
-/** Groups that share a service were down together in an update. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: groups that share a service were down
+ * together in an update.
+ */
 final class GroupsUpdatedTogether implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -12,7 +12,10 @@ import io.nonet.trial.internal.round.JobObservation.Hung;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 
-/** Nomad must restart a task that hangs. What was too long to wait for is computed. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It checks that this holds: Nomad must restart a task that
+ * hangs. What was too long to wait for is computed.
+ */
 final class Hang implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

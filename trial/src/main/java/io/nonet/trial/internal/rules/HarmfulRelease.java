@@ -10,7 +10,10 @@ import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 
-/** Nomad has accepted a bad release, or has left no old instance to serve. Its requests are judged as in any round. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad has accepted a bad release, or
+ * has left no old instance to serve. Its requests are judged as in any round.
+ */
 final class HarmfulRelease implements Rule<ReleaseFacts> {
     @Override
     public void check(ReleaseFacts facts, Report report) {

@@ -5,7 +5,7 @@ import static io.nonet.trial.internal.round.DisturbanceEffect.FREEZES_TASK;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 
-/** A task did not end on its stop signal. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a task did not end on its stop signal. */
 final class IgnoredStopSignal implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -6,7 +6,10 @@ import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.JobFacts;
 
-/** An excuse: a pull by a client is never the job's doing. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It discards failures that are not the job's fault: a pull by
+ * a client is never the job's doing.
+ */
 final class ImagePull implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

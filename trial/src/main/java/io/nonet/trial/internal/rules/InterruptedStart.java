@@ -8,7 +8,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 
-/** In an older allocation, a {@code check_restart} would have interrupted the start of a single instance, and kept it down too long. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: in an older allocation, a
+ * {@code check_restart} would have interrupted the start of a single instance, and kept it down too long.
+ */
 final class InterruptedStart implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

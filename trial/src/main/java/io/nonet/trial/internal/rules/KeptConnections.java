@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells what happened to the clients that keep their connections open. That is no failure: a pool must expect to lose one. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells what happened to the clients that keep their
+ * connections open. That is no failure: a pool must expect to lose one.
+ */
 final class KeptConnections implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {

@@ -8,7 +8,10 @@ import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
 
-/** A task was killed while it shut down, and its replacement has crashed. It must follow {@link TaskEnded}, which finds the crash. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a task was killed while it shut down,
+ * and its replacement has crashed. It must follow {@link TaskEnded}, which finds the crash.
+ */
 final class KilledInShutdown implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -8,7 +8,10 @@ import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.round.Requests;
 import java.util.Comparator;
 
-/** If nothing explains why requests failed, it tells what came just before. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. If nothing explains why requests failed, it tells what came
+ * just before.
+ */
 final class LastEvent implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

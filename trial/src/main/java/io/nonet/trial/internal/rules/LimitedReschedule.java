@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.finding.AdviceKind;
 
-/** The job did not come back, and Nomad replaces its allocations only so often. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the job did not come back, and Nomad
+ * replaces its allocations only so often.
+ */
 final class LimitedReschedule implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

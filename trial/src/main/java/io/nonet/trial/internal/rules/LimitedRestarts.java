@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.JobObservation;
 
-/** Where Nonet has kept a task from working, only its restarts and replacements matter. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. Where Nonet has kept a task from working, only its restarts
+ * and replacements matter.
+ */
 final class LimitedRestarts implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 
-/** Advises what shortens the outage of a single instance. Nothing does while it depends on its client. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It advises what shortens the outage of a single instance.
+ * Nothing does while it depends on its client.
+ */
 final class LongTimers implements Rule<Downtime> {
     private static final Duration WORTH_A_CHANGE = Duration.ofMillis(2500);
 

@@ -13,7 +13,10 @@ import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import java.util.Optional;
 
-/** A replacement must go on with the files that hold its data, unless something else shows that it has got the data back. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It checks that this holds: a replacement must go on with the
+ * files that hold its data, unless something else shows that it has got the data back.
+ */
 final class LostFiles implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

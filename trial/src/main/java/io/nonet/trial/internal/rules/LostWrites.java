@@ -11,7 +11,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Each instance of a store must have all records that it has acknowledged. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It checks that this holds: each instance of a database must
+ * have all records that it has acknowledged.
+ */
 final class LostWrites implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

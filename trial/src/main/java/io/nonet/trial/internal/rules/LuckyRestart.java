@@ -11,7 +11,10 @@ import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.List;
 
-/** No request has failed, although a template has restarted several instances at once. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: no request has failed, although a
+ * template has restarted several instances at once.
+ */
 final class LuckyRestart implements Rule<GroupFacts> {
     /** By which two clients differ in noticing a change. */
     private static final Duration MOMENT = Duration.ofSeconds(2);

@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** No request has failed, although instances have stopped without a delay, and Nonet's clients could not keep their addresses. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: no request has failed, although
+ * instances have stopped without a delay, and Nonet's clients could not keep their addresses.
+ */
 final class LuckyStop implements Rule.OfSettings<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

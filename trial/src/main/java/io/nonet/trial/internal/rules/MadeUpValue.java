@@ -5,7 +5,10 @@ import static io.nonet.trial.internal.round.DisturbanceEffect.MAKES_UP_VALUES;
 
 import io.nonet.trial.internal.facts.JobFacts;
 
-/** An excuse: a job need not work with a value that Nonet has made up. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It discards failures that are not the job's fault: a job
+ * need not work with a value that Nonet has invented.
+ */
 final class MadeUpValue implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

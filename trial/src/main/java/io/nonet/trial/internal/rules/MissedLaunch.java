@@ -6,7 +6,7 @@ import static io.nonet.trial.internal.finding.FindingType.RUNS;
 import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.JobObservation.Launches;
 
-/** Compares the launches of a periodic job with its schedule. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It compares the launches of a periodic job with its schedule. */
 final class MissedLaunch implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

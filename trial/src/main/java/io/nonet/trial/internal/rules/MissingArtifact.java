@@ -7,7 +7,10 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 
-/** No instance can start without the server of its artifact. Those that run must go on answering. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. No instance can start without the server of its artifact.
+ * Those that run must go on answering.
+ */
 final class MissingArtifact implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

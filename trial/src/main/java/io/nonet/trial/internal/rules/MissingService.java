@@ -4,7 +4,10 @@ import static io.nonet.trial.internal.finding.FindingType.MISSING_SERVICE;
 
 import io.nonet.trial.internal.facts.JobFacts;
 
-/** No yes for a job that looks up a service in vain, unless the user has said what to ask of it. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It allows no pass for a job that looks up a service in vain,
+ * unless the user has said what to ask of it.
+ */
 final class MissingService implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

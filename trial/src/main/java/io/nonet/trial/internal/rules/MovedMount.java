@@ -15,7 +15,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Data was lost when a version took over that mounts a volume at another path. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: data was lost when a version took over
+ * that mounts a volume at another path.
+ */
 final class MovedMount implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -7,7 +7,10 @@ import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.List;
 
-/** Nomad has replaced instances in a disturbance that affects no task. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad has replaced instances in a
+ * disturbance that affects no task.
+ */
 final class NeedlessReplacement implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.JobObservation.WithoutConsul;
 import io.nonet.trial.internal.round.Requests;
 
-/** Requests failed while Consul was down. Later ones do not count: when it returns, it lists no instance until their checks have run. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: requests failed while Consul was down.
+ * Later ones do not count: when it returns, it lists no instance until their checks have run.
+ */
 final class NeedsConsul implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

@@ -8,7 +8,10 @@ import io.nonet.trial.internal.round.Group;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An update has stopped the only instance before its replacement was healthy, and one more instance would do no harm. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: an update has stopped the only
+ * instance before its replacement was healthy, and one more instance would do no harm.
+ */
 final class NoCanary implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

@@ -3,7 +3,10 @@ package io.nonet.trial.internal.rules;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
 
-/** An outage that only health shows, since the group or its service gets no requests. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: an outage that only health shows,
+ * since the group or its service gets no requests.
+ */
 final class NoHealthyInstance implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -7,7 +7,10 @@ import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** Data was lost because of where or when it was saved. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: data was lost because of where or when
+ * it was saved.
+ */
 final class NoLastingStorage implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -5,7 +5,10 @@ import static io.nonet.trial.internal.finding.FindingType.NO_QUORUM;
 import io.nonet.trial.internal.facts.StoreFacts;
 import io.nonet.trial.internal.round.RoundRecord;
 
-/** Both members of a store take writes, but only while they are together. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: both members of a database take
+ * writes, but only while they are together.
+ */
 final class NoQuorum implements Rule.OfStore<StoreFacts> {
     @Override
     public void check(StoreFacts store, Report report) {

@@ -5,7 +5,10 @@ import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation;
 
-/** Nothing replaced the instances of a client that was away. That is no failure if Nomad had no room, or was told not to. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: nothing replaced the instances of a
+ * client that was away. That is no failure if Nomad had no room, or was told not to.
+ */
 final class NoReplacement implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

@@ -4,7 +4,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.Optional;
 
-/** Tells why a single instance that was down gets no advice to run a second. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells why a single instance that was down gets no advice
+ * to run a second.
+ */
 final class NoSecondInstance implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -4,7 +4,10 @@ import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
 
-/** Instances stop at the moment at which their service is removed. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: instances stop at the moment at which
+ * their service is removed.
+ */
 final class NoShutdownDelay implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

@@ -4,7 +4,7 @@ import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.JobObservation.Sealed;
 
-/** Tells what a sealed Vault does to new instances. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells what a sealed Vault does to new instances. */
 final class NoToken implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

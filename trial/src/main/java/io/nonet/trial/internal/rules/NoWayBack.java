@@ -8,7 +8,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Requests;
 import java.util.Optional;
 
-/** After a rollback, the old version fails the requests that it had answered before the release. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: after a rollback, the old version
+ * fails the requests that it had answered before the release.
+ */
 final class NoWayBack implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -3,7 +3,10 @@ package io.nonet.trial.internal.rules;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** A server that Nonet knows got no records. It may take connections while it serves nobody, and lose all that it has. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a server that Nonet knows got no
+ * records. It may take connections while it serves nobody, and lose all that it has.
+ */
 final class NoWrites implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {

@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.Optional;
 
-/** Nomad stops trying to run a task that keeps failing, for good or for hours. {@link LimitedRestarts} has the advice. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad stops trying to run a task that
+ * keeps failing, for good or for hours. {@link LimitedRestarts} has the advice.
+ */
 final class NomadGivesUp implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

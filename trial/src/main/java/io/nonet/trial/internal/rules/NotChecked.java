@@ -5,7 +5,10 @@ import static io.nonet.trial.internal.finding.FindingType.NOT_CHECKED;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.ServiceProbe;
 
-/** No yes for a job of which nothing was asked, unless the user has asked about the service of another. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It allows no pass for a job of which nothing was asked,
+ * unless the user has asked about the service of another.
+ */
 final class NotChecked implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

@@ -4,7 +4,10 @@ import static io.nonet.trial.internal.finding.FindingType.NOT_HIT;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 
-/** The disturbance hits single groups, and not this one. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the disturbance hits single groups,
+ * and not this one.
+ */
 final class NotHit implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

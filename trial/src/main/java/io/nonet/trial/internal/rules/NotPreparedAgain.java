@@ -11,7 +11,10 @@ import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.facts.TaskEvents;
 import java.util.Optional;
 
-/** A task started again in its old allocation and did not work there, without what had prepared its first start. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a task started again in its old
+ * allocation and did not work there, without what had prepared its first start.
+ */
 final class NotPreparedAgain implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

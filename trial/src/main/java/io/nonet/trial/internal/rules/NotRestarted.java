@@ -5,7 +5,7 @@ import static io.nonet.trial.internal.finding.FindingType.NOT_RESTARTED;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.TaskFacts;
 
-/** Nomad did not restart a task. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad did not restart a task. */
 final class NotRestarted implements Rule<TaskFacts> {
     @Override
     public void check(TaskFacts tasks, Report report) {

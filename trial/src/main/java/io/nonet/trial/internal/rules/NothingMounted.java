@@ -9,8 +9,8 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.List;
 
 /**
- * A group that has lost records mounts nothing at a volume of its image. It follows the other causes of a loss in {@link Rules}, since some of
- * them tell that already.
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a group that has lost records mounts
+ * nothing at a volume of its image. It follows the other causes of a loss in {@link Rules}, since some of them tell that already.
  */
 final class NothingMounted implements Rule<GroupFacts> {
     @Override

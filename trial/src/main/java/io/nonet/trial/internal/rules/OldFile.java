@@ -3,7 +3,7 @@ package io.nonet.trial.internal.rules;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 
-/** A rollback runs the old file, which nobody can change any more. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. A rollback runs the old file, which nobody can change any more. */
 final class OldFile implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

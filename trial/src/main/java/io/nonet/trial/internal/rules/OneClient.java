@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 
-/** All instances ran on the client that was disturbed. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: all instances ran on the client that
+ * was disturbed.
+ */
 final class OneClient implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

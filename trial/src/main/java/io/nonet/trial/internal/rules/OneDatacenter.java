@@ -4,7 +4,10 @@ import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 
-/** All instances ran in the datacenter that was lost. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: all instances ran in the datacenter
+ * that was lost.
+ */
 final class OneDatacenter implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

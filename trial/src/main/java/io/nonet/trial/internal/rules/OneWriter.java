@@ -5,7 +5,10 @@ import static io.nonet.trial.internal.round.DisturbanceEffect.CUTS_PEERS;
 
 import io.nonet.trial.internal.facts.StoreFacts;
 
-/** A store depends on the one instance that takes its writes. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a database depends on the one instance
+ * that takes its writes.
+ */
 final class OneWriter implements Rule.OfStore<StoreFacts> {
     @Override
     public void check(StoreFacts store, Report report) {

@@ -7,7 +7,10 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Kind;
 
-/** A single instance was down while it started again. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a single instance was down while it
+ * started again.
+ */
 final class OnlyInstance implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

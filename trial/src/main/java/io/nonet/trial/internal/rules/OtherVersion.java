@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The group has met something that other versions of Nomad do differently. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the group has met something that other
+ * versions of Nomad do differently.
+ */
 final class OtherVersion implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

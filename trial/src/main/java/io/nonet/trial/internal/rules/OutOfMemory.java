@@ -9,7 +9,7 @@ import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 
-/** The kernel has killed a task. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the kernel has killed a task. */
 final class OutOfMemory implements Rule<TaskFacts> {
 
     @Override

@@ -8,7 +8,10 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
 import java.time.Duration;
 
-/** No request got an answer for too long. Rules that find an outage without requests get their finding here, too. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: no request got an answer for too long.
+ * Rules that find an outage without requests get their finding here, too.
+ */
 final class Outage implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {

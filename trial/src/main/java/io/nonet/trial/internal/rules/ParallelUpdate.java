@@ -8,7 +8,10 @@ import io.nonet.trial.internal.round.Group;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An update has stopped old instances too early, and another instance could have gone on serving. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: an update has stopped old instances
+ * too early, and another instance could have gone on serving.
+ */
 final class ParallelUpdate implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

@@ -5,7 +5,7 @@ import static io.nonet.trial.internal.round.DisturbanceEffect.TAKES_CLIENT_AWAY;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 
-/** Only one client can run the group. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: only one client can run the group. */
 final class Pinned implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** The callers of a service come through Traefik, which learns of a stop much later than Nonet's own clients. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the callers of a service come through
+ * Traefik, which learns of a stop much later than Nonet's own clients.
+ */
 final class PollingBalancer implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -7,7 +7,10 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A task or its driver has found its port in use. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a task or its driver has found its
+ * port in use.
+ */
 final class PortTaken implements Rule<TaskFacts> {
     private static final Pattern IN_USE =
             Pattern.compile("(?i)address (already )?in use|port is already allocated|EADDRINUSE");

@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.BadRelease.Outcome;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 
-/** Tells what Nomad did with a bad release. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells what Nomad did with a bad release. */
 final class ReleaseOutcome implements Rule<ReleaseFacts> {
     @Override
     public void check(ReleaseFacts facts, Report report) {

@@ -6,7 +6,10 @@ import io.nonet.trial.internal.advice.ReleaseAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 import java.time.Duration;
 
-/** Advises how a bad release does less harm. Of the usual advice only that for a gentle stop is left, if old instances went on serving. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It advises how a bad release does less harm. Of the usual
+ * advice only that for a gentle stop is left, if old instances went on serving.
+ */
 final class ReleaseSettings implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
@@ -24,7 +27,7 @@ final class ReleaseSettings implements Rule<GroupFacts> {
         });
     }
 
-    /** From the start of the group's own way back. Those of other groups may come before and after it. */
+    /** Returns the time from the start of the group's own way back. Those of other groups may come before and after it. */
     private static Duration timeToComeBack(GroupFacts facts) {
         return facts.seen
                 .down()

@@ -10,7 +10,10 @@ import io.nonet.trial.internal.round.JobObservation.Replaced;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.List;
 
-/** After a release, no job has a service any more. No request shows that, since Nonet asks only what both versions have. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: after a release, no job has a service
+ * any more. No request shows that, since Nonet asks only what both versions have.
+ */
 final class RemovedService implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the rules have found of a job, or of a part of it. Nothing is ever removed: an entry counts unless it is superseded or excused,
- * in whichever order the rules have run.
+ * Collects the findings and advice that the {@link Rules} produce for a job, or for a part of it. Nothing is ever removed. An entry counts
+ * unless another rule supersedes or discards it, so the order of the rules does not matter.
  */
 public final class Report {
     private final Optional<Report> whole;
@@ -114,7 +114,7 @@ public final class Report {
         reason = Optional.of(why);
     }
 
-    /** The same, and nothing counts that blames the job. But a safety violation stands, with the causes and the advice. */
+    /** Says why the result is inconclusive, and discards all that blames the job. But a safety violation stands, with the causes and the advice. */
     void excuseAll(FindingType type, String why) {
         if (findings().stream().anyMatch(FindingType::violatesSafety)) {
             if (excused.addAll(excusable(findings(Finding.FAILURE)))) {

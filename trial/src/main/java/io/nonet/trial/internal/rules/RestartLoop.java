@@ -6,7 +6,10 @@ import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation;
 
-/** A task that keeps restarting has not recovered between two restarts. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. A task that keeps restarting has not recovered between two
+ * restarts.
+ */
 final class RestartLoop implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

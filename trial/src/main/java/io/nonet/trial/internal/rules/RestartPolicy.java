@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.JobObservation.Crashed;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 
-/** Tells how Nomad keeps trying to run a task that crashes again and again. For a single instance, the pause may be too long. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells how Nomad keeps trying to run a task that crashes
+ * again and again. For a single instance, the pause may be too long.
+ */
 final class RestartPolicy implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

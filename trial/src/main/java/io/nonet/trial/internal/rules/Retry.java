@@ -7,7 +7,10 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Kind;
 
-/** One retry would have hidden all failed requests. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: one retry would have hidden all failed
+ * requests.
+ */
 final class Retry implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/** Says when a finding holds, which rules it supersedes, and what to change. It has no state. */
+/**
+ * One rule of the verdict on a job after a disturbance, such as a drain. It reads facts about the job, and adds findings and suggested
+ * changes to a {@link Report}. It may supersede the findings of other rules. It has no state.
+ */
 interface Rule<T> {
     /** Adds nothing unless it holds. */
     void check(T facts, Report report);

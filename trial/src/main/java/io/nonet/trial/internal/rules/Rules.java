@@ -21,7 +21,7 @@ import io.nonet.trial.internal.round.Group;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All rules, in the order of their findings. {@link #ALL} puts the parts together. */
+/** Lists each {@link Rule} by which a job is judged after a disturbance, in the order of their findings. {@link #ALL} puts the parts together. */
 public final class Rules {
     private static final Rule<ObservationFacts> OBSERVATION = all(
             new DisturbanceNote(),

@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import java.util.stream.Stream;
 
-/** A service was down with its only instance, and a second would do no harm. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a service was down with its only
+ * instance, and a second would do no harm.
+ */
 final class SecondInstance implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 
-/** Nomad has killed a task that was still shutting down. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad has killed a task that was still
+ * shutting down.
+ */
 final class ShortKillTimeout implements Rule.OfSettings<Symptoms> {
     @Override
     public void check(Symptoms symptoms, Report report) {

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Before it has deployments for system jobs, Nomad paces their updates only by the job's own block {@code update}. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. Before it has deployments for system jobs, Nomad paces their
+ * updates only by the job's own block {@code update}.
+ */
 final class ShortStagger implements Rule.OfSettings<Symptoms> {
     private static final Duration DEFAULT = Duration.ofSeconds(30);
 

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Marks the blocks whose failures are nothing but the downtime of a single instance. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It marks the blocks whose failures are nothing but the
+ * downtime of a single instance.
+ */
 final class SingleDowntime implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

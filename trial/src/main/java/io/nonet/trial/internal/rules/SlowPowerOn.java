@@ -4,7 +4,10 @@ import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Phrases;
 
-/** Nobody expects answers without power, so the time after it has a limit only if the user gave one. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. Nobody expects answers without power, so the time after it
+ * has a limit only if the user gave one.
+ */
 final class SlowPowerOn implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

@@ -10,7 +10,10 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.stream.Stream;
 
-/** The group has needed one more client than it has instances, which the user's own cluster may not have. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the group has needed one more client
+ * than it has instances, which the user's own cluster may not have.
+ */
 final class SpareClient implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

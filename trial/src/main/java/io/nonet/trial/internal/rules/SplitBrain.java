@@ -6,7 +6,10 @@ import static io.nonet.trial.internal.round.DisturbanceEffect.CUTS_PEERS;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.StoreFacts;
 
-/** A writer that was cut off from its peers has acknowledged writes. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a writer that was cut off from its
+ * peers has acknowledged writes.
+ */
 final class SplitBrain implements Rule.OfStore<StoreFacts> {
     @Override
     public void check(StoreFacts store, Report report) {

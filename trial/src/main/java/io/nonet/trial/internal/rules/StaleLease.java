@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 
-/** A bridge network could not be restored after a reboot. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a bridge network could not be restored
+ * after a reboot.
+ */
 final class StaleLease implements Rule<TaskFacts> {
     @Override
     public void check(TaskFacts tasks, Report report) {

@@ -9,7 +9,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Requests;
 
-/** Requests go on failing at a client that has no instance any more, and no check tells Consul so. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: requests go on failing at a client
+ * that has no instance any more, and no check tells Consul so.
+ */
 final class StaleRegistration implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -5,7 +5,10 @@ import static io.nonet.trial.internal.finding.FindingType.STALE_REPLICA;
 import io.nonet.trial.internal.facts.StoreFacts;
 import io.nonet.trial.internal.round.ServiceProbe;
 
-/** A replica lacks records that its primary has. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a replica lacks records that its
+ * primary has.
+ */
 final class StaleReplica implements Rule.OfStore<StoreFacts> {
     @Override
     public void check(StoreFacts store, Report report) {

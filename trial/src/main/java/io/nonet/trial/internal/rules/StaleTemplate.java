@@ -13,7 +13,10 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Requests do not succeed again, and a template may have left its task with old addresses. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: requests do not succeed again, and a
+ * template may have left its task with old addresses.
+ */
 final class StaleTemplate implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Requests to an instance failed before the task with their service got its stop signal, and after another task had got its own. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: requests to an instance failed before
+ * the task with their service got its stop signal, and after another task had got its own.
+ */
 final class StoppedFirst implements Rule.OfSettings<GroupFacts> {
     /** Signals that are closer were sent together. */
     private static final Duration APART = Duration.ofMillis(200);

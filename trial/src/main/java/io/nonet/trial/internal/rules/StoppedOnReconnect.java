@@ -9,7 +9,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 
-/** Nomad has stopped instances that had kept running while their clients were disconnected. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad has stopped instances that had
+ * kept running while their clients were disconnected.
+ */
 final class StoppedOnReconnect implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

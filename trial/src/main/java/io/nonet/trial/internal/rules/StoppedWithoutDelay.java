@@ -7,7 +7,10 @@ import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation.Replaced;
 
-/** An instance stops as its own version says, whatever the one that replaces it says. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. An instance stops as its own version says, whatever the one
+ * that replaces it says.
+ */
 final class StoppedWithoutDelay implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

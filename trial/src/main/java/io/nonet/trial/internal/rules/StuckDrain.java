@@ -6,7 +6,7 @@ import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation.StillThere;
 
-/** A drain does not end. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a drain does not end. */
 final class StuckDrain implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

@@ -4,7 +4,10 @@ import static io.nonet.trial.internal.finding.FindingType.SYSTEM_UPDATE;
 
 import io.nonet.trial.internal.facts.GroupFacts;
 
-/** An update of a system job has taken all instances down. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: an update of a system job has taken
+ * all instances down.
+ */
 final class SystemUpdate implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -7,7 +7,10 @@ import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.List;
 
-/** A task has ended by itself, or could not start. Each rule that knows why supersedes this one. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a task has ended by itself, or could
+ * not start. Each rule that knows why supersedes this one.
+ */
 final class TaskEnded implements Rule<TaskFacts> {
     @Override
     public void check(TaskFacts tasks, Report report) {

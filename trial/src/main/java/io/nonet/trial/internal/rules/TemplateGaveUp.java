@@ -6,7 +6,10 @@ import io.nonet.trial.internal.round.JobObservation.Retries;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.Locale;
 
-/** A template has used up its retries in a long outage. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a template has used up its retries in
+ * a long outage.
+ */
 final class TemplateGaveUp implements Rule<ObservationFacts> {
     @Override
     public void check(ObservationFacts facts, Report report) {

@@ -15,7 +15,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A template has restarted its task. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a template has restarted its task. */
 final class TemplateRestart implements Rule<TaskFacts> {
     @Override
     public void check(TaskFacts tasks, Report report) {

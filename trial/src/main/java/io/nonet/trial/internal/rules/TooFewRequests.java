@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
 
-/** Too few requests of a slow service were under way to show that a stop cuts none off. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: too few requests of a slow service
+ * were under way to show that a stop cuts none off.
+ */
 final class TooFewRequests implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {

@@ -9,7 +9,7 @@ import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.TreeSet;
 
-/** More copies of a group ran than its count. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: more copies of a group ran than its count. */
 final class TwoAtOnce implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

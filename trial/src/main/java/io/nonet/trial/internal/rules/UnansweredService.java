@@ -7,7 +7,10 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.List;
 
-/** The answers of other services say nothing of this one, and neither does a 404 to a request that Nonet has guessed. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. The answers of other services say nothing of this one, and
+ * neither does a 404 to a request that Nonet has guessed.
+ */
 final class UnansweredService implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -9,7 +9,10 @@ import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Requests;
 
-/** The group passed errors on while an instance that it looks up in Nomad started or hung. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: the group passed errors on while an
+ * instance that it looks up in Nomad started or hung.
+ */
 final class UncheckedLookup implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

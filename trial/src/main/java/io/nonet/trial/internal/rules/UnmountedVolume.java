@@ -8,7 +8,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.Optional;
 
-/** An image declares a volume that the job does not mount, and nothing else tells of its data. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: an image declares a volume that the
+ * job does not mount, and nothing else tells of its data.
+ */
 final class UnmountedVolume implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A group has started again, and has signs of data that Nonet cannot follow. It must follow the rules that know more about such a sign. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a group has started again, and has
+ * signs of data that Nonet cannot follow. It must follow the rules that know more about such a sign.
+ */
 final class UnprovenData implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -5,7 +5,10 @@ import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 
-/** A new instance has failed its requests for longer than an outage may last. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a new instance has failed its requests
+ * for longer than an outage may last.
+ */
 final class UnreadyInstance implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {

@@ -7,8 +7,9 @@ import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 
 /**
- * Records were lost, no file was, and no other cause is known. So it must follow the other causes of a loss in {@link Rules}. A group that
- * calls others may have passed its records on.
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: records were lost, no file was, and no
+ * other cause is known. So it must follow the other causes of a loss in {@link Rules}. A group that calls others may have passed its
+ * records on.
  */
 final class UnsavedWrites implements Rule<GroupFacts> {
     @Override

@@ -9,7 +9,10 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Writes;
 import java.util.List;
 
-/** Records are only in the instance that got them, and are lost with it. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: records are only in the instance that
+ * got them, and are lost with it.
+ */
 final class UnsharedData implements Rule.OfStore<StoreFacts> {
     @Override
     public void check(StoreFacts store, Report report) {

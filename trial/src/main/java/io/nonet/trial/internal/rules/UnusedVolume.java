@@ -9,7 +9,10 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 
-/** A job that mounts a volume means to keep data there. Records and the user's check know better whether it does. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. A job that mounts a volume means to keep data there. Records
+ * and the user's check know better whether it does.
+ */
 final class UnusedVolume implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -5,7 +5,7 @@ import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 
-/** A task got no token from Vault. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a task got no token from Vault. */
 final class VaultLogin implements Rule<TaskFacts> {
     @Override
     public void check(TaskFacts tasks, Report report) {

@@ -8,7 +8,10 @@ import io.nonet.trial.internal.round.GroupRecord;
 import java.util.List;
 import java.util.Set;
 
-/** Records were lost while two copies worked on one volume. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: records were lost while two copies
+ * worked on one volume.
+ */
 final class VolumeUsedTwice implements Rule.OfStore<StoreFacts> {
     @Override
     public void check(StoreFacts store, Report report) {

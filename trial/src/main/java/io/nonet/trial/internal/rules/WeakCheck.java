@@ -7,8 +7,8 @@ import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.finding.FindingType;
 
 /**
- * Only the user's check has failed while instances were replaced, and no other cause is known. So it must follow all other causes in
- * {@link Rules}.
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: only the user's check has failed while
+ * instances were replaced, and no other cause is known. So it must follow all other causes in {@link Rules}.
  */
 final class WeakCheck implements Rule<GroupFacts> {
     @Override

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Applies some of the rules where there is no record of a round. */
+/** Applies some of the verdict's rules where no disturbance was run and recorded, as in a dry run. */
 public final class WithoutRound {
     private WithoutRound() {}
 

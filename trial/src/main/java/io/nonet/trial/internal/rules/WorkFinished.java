@@ -3,7 +3,7 @@ package io.nonet.trial.internal.rules;
 import io.nonet.trial.internal.facts.WorkFacts;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** Tells how a batch job has finished its work. */
+/** A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells how a batch job has finished its work. */
 final class WorkFinished implements Rule<WorkFacts> {
     @Override
     public void check(WorkFacts work, Report report) {

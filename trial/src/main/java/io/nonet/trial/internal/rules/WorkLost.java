@@ -5,7 +5,10 @@ import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.facts.WorkFacts;
 import io.nonet.trial.internal.finding.FindingType;
 
-/** Nomad has ended a batch job whose work is not finished. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad has ended a batch job whose work
+ * is not finished.
+ */
 final class WorkLost implements Rule<WorkFacts> {
     @Override
     public void check(WorkFacts work, Report report) {

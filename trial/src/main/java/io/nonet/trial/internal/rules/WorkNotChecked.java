@@ -4,7 +4,10 @@ import static io.nonet.trial.internal.finding.FindingType.WORK_NOT_CHECKED;
 
 import io.nonet.trial.internal.facts.JobFacts;
 
-/** No yes if a group without a service was stopped, and no check has looked at its work. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It allows no pass if a group without a service was stopped,
+ * and no check has looked at its work.
+ */
 final class WorkNotChecked implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {

@@ -8,7 +8,10 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.RoundRecord;
 import java.util.Optional;
 
-/** Work was finished twice, or begun again although nothing called for that or the file forbids it. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: work was finished twice, or begun
+ * again although nothing called for that or the file forbids it.
+ */
 final class WorkRepeated implements Rule<WorkFacts> {
     @Override
     public void check(WorkFacts work, Report report) {

@@ -6,7 +6,10 @@ import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
 
-/** A group saves something when it stops, and nothing shows that it keeps its data. */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a group saves something when it stops,
+ * and nothing shows that it keeps its data.
+ */
 final class WritesAtStop implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 
-/** A {@code check_restart} has spared a restarted task only since its allocation was young (Nomad's issue 9431). */
+/**
+ * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: a {@code check_restart} has spared a
+ * restarted task only since its allocation was young (Nomad's issue 9431).
+ */
 final class YoungAllocation implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {

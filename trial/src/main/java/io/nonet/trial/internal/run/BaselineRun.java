@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Repeats the disturbances that the user's jobs have failed with {@linkplain KnownGoodJob sound jobs} of the same kinds. On a version that
- * Nonet was never tested with, only that tells whether the jobs are to blame.
+ * Repeats the disturbances that the user's jobs have failed with {@linkplain KnownGoodJob known-good jobs} of the same kinds. On a version
+ * of Consul or Nomad that Nonet was never tested with, only that tells whether the user's jobs are to blame.
  */
 public final class BaselineRun {
     private final String versions;
@@ -124,7 +124,7 @@ public final class BaselineRun {
                                 + ", but a sound job of its own survived this."));
     }
 
-    /** The same for a job that did not start. */
+    /** Returns how the failed start of a job stands after the baseline run. */
     public Ending judge(Ending failedStart) {
         return ending.map(own -> new Ending(Verdict.INCONCLUSIVE, excuse(doubt(own), failedStart.reason())))
                 .orElse(failedStart);

@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** The grace of a {@code check_restart} in a group's service counts from the start of the allocation, and hides what an older one would do. */
+/**
+ * Computes how much of the {@code grace} of a {@code check_restart} is left. In a group's service it counts from the start of the
+ * allocation, so a young allocation hides the restarts that an older one would get.
+ */
 final class CheckRestartGrace {
     private static final Duration LONGEST = Duration.ofMinutes(2);
 

@@ -4,7 +4,10 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.Notes;
 
-/** Runs what follows a verdict. Whatever goes wrong in it says nothing about the jobs, and leaves their results as they are. */
+/**
+ * Runs the clean-up steps that follow a job's verdict. Whatever goes wrong in it says nothing about the jobs, and leaves their results as
+ * they are.
+ */
 final class CleanUp {
     private CleanUp() {}
 

@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The part of a trial that runs on one cluster: reads and plans the jobs, and has them take disturbances until none is left. */
+/**
+ * Runs the part of a trial ({@code nonet try}) that takes place on one cluster. It parses and plans the jobs, and then runs one disturbance
+ * after the other until none is left.
+ */
 final class ClusterTrial {
 
     private final TrialRequest request;

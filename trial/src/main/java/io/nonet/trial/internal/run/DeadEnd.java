@@ -16,7 +16,7 @@ import io.nonet.trial.internal.start.StartRules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A healthy service whose port leads nowhere, which no check has noticed. */
+/** A service that counts as healthy although nothing answers at its port, since no check covers that port. */
 record DeadEnd(TrialJob job, StartFacts facts) {
     static List<DeadEnd> in(TrialJobs jobs) {
         List<DeadEnd> found = new ArrayList<>();

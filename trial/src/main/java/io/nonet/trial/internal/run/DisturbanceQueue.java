@@ -16,12 +16,12 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The disturbances that no cluster has taken yet, and all that was asked for and not done. Safe for use by several threads. */
+/** Hands the disturbances of a trial to its clusters, and remembers those that were requested but not run. Safe for use by several threads. */
 final class DisturbanceQueue {
     final TrialDifferences differences = new TrialDifferences();
     final Starts starts = new Starts();
 
-    /** Those that share a round, and get their own only if a job notices that. */
+    /** The disturbances that share a round, and get their own only if a job notices that. */
     final List<Disturbance> together;
 
     private final Queue<Disturbance> waiting;
@@ -72,7 +72,7 @@ final class DisturbanceQueue {
         skipped.add(words);
     }
 
-    /** Those, in words. */
+    /** Describes the skipped disturbances. */
     List<String> skipped() {
         return List.copyOf(skipped);
     }
@@ -93,7 +93,7 @@ final class DisturbanceQueue {
         notDone.add(type.finding(sentence));
     }
 
-    /** Those findings, and one for the disturbances that the trial did not get to. */
+    /** Returns the findings about skipped disturbances, and one for those that the trial did not get to. */
     List<Finding> notDone() {
         Optional<String> rest = unfinished.stream().map(Disturbance::label).reduce((some, more) -> some + ", " + more);
         return Stream.concat(

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The disturbances that job files call for, besides those that every job must expect. */
+/** Selects the additional disturbances that the contents of job files make relevant, beyond those that every job gets. */
 public final class FileChoice {
     private final Map<Disturbance, SelectionReason> selectionReasons = new EnumMap<>(Disturbance.class);
 
@@ -34,7 +34,7 @@ public final class FileChoice {
         }
     }
 
-    /** Those that a trial runs unasked, each with its reason. */
+    /** Returns the disturbances that a trial runs unasked, each with its reason. */
     Map<Disturbance, String> defaults(Limits limits) {
         Map<Disturbance, String> reasons = new EnumMap<>(Disturbance.class);
         selectionReasons.forEach((one, selectionReason) -> {
@@ -45,7 +45,7 @@ public final class FileChoice {
         return reasons;
     }
 
-    /** For "Out of scope": each that is not among these, with the option that tries it. */
+    /** Returns for "Out of scope" each disturbance that is not among these, with the option that tries it. */
     Map<Disturbance, String> leftOutBy(Collection<Disturbance> chosen) {
         Map<Disturbance, String> lines = new EnumMap<>(Disturbance.class);
         selectionReasons.forEach((one, selectionReason) -> lines.put(

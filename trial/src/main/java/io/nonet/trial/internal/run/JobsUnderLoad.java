@@ -30,9 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Starts jobs and their clients on one cluster, and keeps these asking while the rounds run. */
+/** Starts the jobs on one cluster together with Nonet's test clients, and keeps these sending requests while the disturbances run. */
 final class JobsUnderLoad {
-    /** For a service without a check to begin to listen. */
+    /** The time allowed for a service without a check to begin to listen. */
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
 
     private final TrialRequest request;

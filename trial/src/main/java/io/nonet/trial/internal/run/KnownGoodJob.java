@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A web service of Nonet's that survives every disturbance on a cluster that works. It needs no registry.
+ * A web service that comes with Nonet, and survives every disturbance on a working cluster. It is the baseline for the user's jobs. It
+ * needs no registry.
  *
  * @param isSystem whether it runs on each client, or else on two
  * @param inBridge whether its group has a network of its own
@@ -127,7 +128,7 @@ public record KnownGoodJob(
         return prepare(cluster, List.of());
     }
 
-    /** The same with what these disturbances aim at. */
+    /** Returns the job's file with what these disturbances aim at. */
     JobFile prepare(Cluster cluster, List<Disturbance> against) {
         if (driver == Driver.DOCKER) {
             ProgramImage.load(cluster, IMAGE, "/usr/sbin/nginx");

@@ -26,15 +26,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts jobs as a trial does, on a cluster that keeps them and their data. It submits only those that differ from what runs, and goes on
- * after one that does not start. For one use.
+ * Starts jobs for {@code nonet up}, on a cluster that keeps them and their data. It submits only those that differ from what runs, and goes
+ * on after one that does not start. For one use.
  */
 public final class LastingStart implements TrialCluster {
     private final Cluster cluster;
     private final Optional<RunFolder> folder;
     private final Set<TrialJob> updates = new HashSet<>();
 
-    /** Those that have yet to be submitted. */
+    /** The jobs that have yet to be submitted. */
     private final Set<TrialJob> due = new HashSet<>();
 
     /** By the name of the job's file. */

@@ -46,7 +46,7 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
                 files -> SharedVariables.declare(files).stream().map(parser).toList());
     }
 
-    /** The same with any parser of files that run together. */
+    /** Parses them with any parser of files that run together. */
     public static ParsedJobs of(TrialRequest request, Function<List<JobFile>, List<AdaptedJob>> parser) {
         List<AdaptedJob> jobs = parser.apply(request.files());
         request.requireCachesIn(jobs);
@@ -62,7 +62,7 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         return new ParsedJobs(jobs, OldVersions.blamed(() -> parser.apply(both.subList(0, old.size()))));
     }
 
-    /** Those of some jobs that run. Beside jobs that go on, a batch job is left out of a trial with disturbances. */
+    /** Returns those of the jobs that run. Beside jobs that go on, a batch job is left out of a trial with disturbances. */
     public static List<AdaptedJob> running(List<AdaptedJob> jobs, boolean onlyStarts) {
         List<AdaptedJob> lasting =
                 jobs.stream().filter(job -> !job.model().isBatch()).toList();

@@ -11,7 +11,10 @@ import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import java.util.function.Supplier;
 
-/** Keeps what the clients of a trial's cluster have refused. A job that fails after that may only lack the host that it has called. */
+/**
+ * Collects the outbound connections that the packet filters of the Nomad clients have refused during a trial. A job that fails after that
+ * may only lack the outside host that it has called.
+ */
 final class RefusedCallWatch {
     private final Topology topology;
     private final Timeline timeline;
@@ -36,7 +39,7 @@ final class RefusedCallWatch {
                 : Findings.inDoubt(result, FindingType.REFUSED_CALL.finding(doubt(result.reason())));
     }
 
-    /** The same for jobs that did not get as far as a disturbance. */
+    /** Returns how an ending stands after the calls that were seen, for jobs that did not get as far as a disturbance. */
     Ending judge(Ending ending) {
         return seen.isEmpty() || ending.verdict() != Verdict.FAILED
                 ? ending

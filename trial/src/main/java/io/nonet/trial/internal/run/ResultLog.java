@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records the results of one cluster. On a version that was never tested, failures first wait for their {@link BaselineRun}. */
+/** Records the results of the disturbances on one cluster. On a version that was never tested, failures first wait for their {@link BaselineRun}. */
 final class ResultLog {
     private final TrialRequest request;
     private final DisturbanceQueue agenda;
@@ -68,7 +68,7 @@ final class ResultLog {
         this.untested = request.hasControl() ? Release.untested(topology) : Optional.empty();
     }
 
-    /** Those that were recorded so far. */
+    /** Returns the results that were recorded so far. */
     List<JobTried> results() {
         return List.copyOf(results);
     }
@@ -211,7 +211,7 @@ final class ResultLog {
         }
     }
 
-    /** The same result for all jobs. */
+    /** Returns one equal result for each job. */
     private static List<JobTried> forAll(
             TrialJobs jobs, Disturbance disturbance, Ending ending, List<Finding> findings) {
         return jobs.all.stream()
@@ -305,7 +305,7 @@ final class ResultLog {
                 .forEach(finding -> Notes.incident(place.timeline(), finding.text()));
     }
 
-    /** The same result, which says that it does not cover the skipped disturbances. */
+    /** Returns the result with a note that it does not cover the skipped disturbances. */
     static JobTried notCovering(DisturbanceQueue agenda, JobTried result) {
         return completed(result, result.disturbance(), agenda, result.details().flatMap(Details::conditions));
     }

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes one result of those of all disturbances and jobs. */
+/** Combines the results of all disturbances and jobs into the overall result of a trial. */
 final class Results {
     private Results() {}
 

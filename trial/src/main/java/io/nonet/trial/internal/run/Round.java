@@ -52,7 +52,10 @@ import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** One disturbance, or several at once: makes sure that the jobs work, disturbs them, waits until they are back, and records what happened. */
+/**
+ * Runs one round of a trial: one disturbance, such as a drain, or several at once. It makes sure that the jobs work, disturbs them, waits
+ * until they have recovered, and records what happened.
+ */
 final class Round {
 
     final List<Disturbance> disturbances;

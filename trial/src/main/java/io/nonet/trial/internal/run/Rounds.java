@@ -38,7 +38,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Takes the running jobs of one cluster through one round after another. */
+/** Takes the running jobs of one cluster through one disturbance after another. Each is a {@link Round}. */
 final class Rounds {
 
     private static final int MOST_REPEATS = 2;

@@ -31,10 +31,10 @@ public record Selection(
         boolean hasOldVersion,
         boolean followsFiles,
         Map<Disturbance, String> calledFor) {
-    /** Those that need an old version. They run on one cluster, one after the other. */
+    /** The disturbances that need an old version. They run on one cluster, one after the other. */
     public static final List<Disturbance> OF_RELEASE = List.of(Disturbance.RELEASE, Disturbance.ROLLBACK);
 
-    /** Those of a rehearsal, which has no others. */
+    /** The disturbances of a rehearsal, which has no others. */
     public static final List<Disturbance> OF_CHANGE = List.of(Disturbance.CHANGE, Disturbance.WAY_BACK);
 
     static final Selection USUAL = parse("");
@@ -49,13 +49,13 @@ public record Selection(
         this(all, named, false, false, Map.of());
     }
 
-    /** The same after the release of the jobs over their old versions, and the way back. */
+    /** Returns a copy that also has the release of the jobs over their old versions, and the rollback. */
     public Selection withRelease() {
         return new Selection(
                 Stream.concat(OF_RELEASE.stream(), all.stream()).toList(), named, true, followsFiles, calledFor);
     }
 
-    /** With those that these jobs call for, unless the user has chosen. */
+    /** Returns a copy with the disturbances that these jobs make relevant, unless the user has chosen. */
     public Selection forJobs(List<JobModel> jobs, Topology topology, Limits limits) {
         if (!followsFiles) {
             return this;
@@ -64,7 +64,7 @@ public record Selection(
         return with(reasons.keySet().stream(), reasons);
     }
 
-    /** With those that the files have added in a trial, for further trials of their copies. */
+    /** Returns a copy with the disturbances that the files have added in a trial, for further trials of their copies. */
     public Selection asIn(TrialResult result) {
         Stream<Disturbance> tried = Stream.of(Disturbance.values()).filter(one -> result.disturbances().stream()
                 .anyMatch(own -> own.disturbance().equals(one.label())));

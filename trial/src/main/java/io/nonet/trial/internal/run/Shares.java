@@ -70,7 +70,7 @@ public final class Shares {
         return groups.stream().anyMatch(group -> group.count() == 1);
     }
 
-    /** Those that share a round. */
+    /** Returns the disturbances that share a round. */
     public List<Disturbance> together() {
         return together;
     }
@@ -143,7 +143,7 @@ public final class Shares {
                 .sum();
     }
 
-    /** With the default timers of Consul and Nomad. */
+    /** Estimates the time with the default timers of Consul and Nomad. */
     private long secondsOf(Impact impact) {
         // Callers find a single instance again only at its next check.
         long toSettle = groups.stream()

@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends a trial after the undisturbed run of its batch jobs, if no disturbance could hit their work. */
+/** Ends a trial after an undisturbed run of its batch jobs, if they finish too quickly for any disturbance to interrupt them. */
 final class ShortWork {
-    /** For a client to report that a task runs, and for a fault to take effect. */
+    /** The time allowed for a client to report that a task runs, and for a fault to take effect. */
     private static final Duration TO_HIT = Duration.ofSeconds(2);
 
     private ShortWork() {}

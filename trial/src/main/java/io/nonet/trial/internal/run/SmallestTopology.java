@@ -17,12 +17,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the smallest cluster that shows some disturbances. It has all the clients, since these decide what becomes of a job. */
+/**
+ * Finds the smallest cluster on which some disturbances can be run with the same result. It has all the clients, since these decide what
+ * becomes of a job.
+ */
 public final class SmallestTopology {
     private SmallestTopology() {}
 
     /**
-     * The same cluster with one machine, or three, for the servers of both systems, and without Docker engines that no job needs.
+     * Returns a copy of this topology with one machine, or three, for the servers of both systems, and without Docker engines that no job
+     * needs.
      *
      * @param full has clients that are no servers
      */
@@ -75,7 +79,7 @@ public final class SmallestTopology {
                 .build();
     }
 
-    /** Such as {@code 4 nodes (1 server, 3 clients)}. */
+    /** Returns a text such as {@code 4 nodes (1 server, 3 clients)}. */
     static String words(Topology topology) {
         String servers = !topology.hasConsul() || topology.consulServers().equals(topology.nomadServers())
                 ? Phrases.count(topology.nomadServers().size(), "server")

@@ -30,12 +30,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Tells why jobs are not healthy while they start, keeps the evidence in the run, and ends a start that is hopeless. */
+/** Reports why jobs are not healthy while they start, saves the evidence in the run, and aborts a start that cannot succeed. */
 final class StartInquiry implements TrialJobs.StartObserver {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration TO_REPORT = Duration.ofMinutes(1);
 
-    /** Those whose tasks Nonet finds among the processes of a client. */
+    /** The drivers whose tasks Nonet finds among the processes of a client. */
     private static final Set<String> KNOWN_DRIVERS = Set.of("docker", "exec", "raw_exec", "java");
 
     private final Cluster cluster;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What the clusters of a trial know of each other's starts. Thread-safe. */
+/** Shares among the clusters of a trial whether the jobs have started on each, so that one cluster can end the trial for all. Thread-safe. */
 final class Starts {
     private final Map<List<Object>, Set<String>> allocationsByCause = new HashMap<>();
     private volatile boolean hasSucceeded;

@@ -14,7 +14,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the differences from a stock install by which a trial's clusters provide what its jobs call for. Each is a premise. Thread-safe. */
+/**
+ * Finds the ways in which a trial's clusters differ from a stock install in order to provide what the jobs need. The verdict lists each as
+ * an assumption. Thread-safe.
+ */
 final class TrialDifferences {
     private final Set<KnownDifference> ofAnyResult = EnumSet.noneOf(KnownDifference.class);
     private final Set<KnownDifference> ofAPass = EnumSet.noneOf(KnownDifference.class);

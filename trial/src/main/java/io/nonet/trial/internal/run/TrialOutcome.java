@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that is known after one trial.
+ * The result of one trial ({@code nonet try}), together with all else that its outputs need.
  *
  * @param onlyStarts whether no disturbance was asked for
  * @param jobs in the order of their files; none if they were refused
@@ -57,7 +57,7 @@ public record TrialOutcome(
         CRASHED
     }
 
-    /** That of a trial which has not got to a cluster, or has lost its results. */
+    /** Returns the outcome of a trial which has not got to a cluster, or has lost its results. */
     public static TrialOutcome without(TrialRequest request, End end, Ending ending) {
         return new TrialOutcome(
                 ending.result(List.of(), List.of()), end, request.onlyStarts(), List.of(), List.of(), Optional.empty());

@@ -52,7 +52,7 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
         return action.whyPointless(topology, groups);
     }
 
-    /** The same for jobs that do not differ from their old versions. */
+    /** Makes the plan for jobs that do not differ from their old versions. */
     static TrialPlan ofUnchanged(Selection selection, Topology topology, List<Group> groups) {
         return plan(
                 selection,
@@ -80,7 +80,7 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
         return new TrialPlan(runs, skips);
     }
 
-    /** Such as {@code drained-client needs 2 nomad-clients}, for each that lacks nodes; empty if none does. */
+    /** Returns a text such as {@code drained-client needs 2 nomad-clients}, for each that lacks nodes; empty if none does. */
     public Optional<String> lacks() {
         return skips.stream()
                 .flatMap(skip -> skip.lack().map(nodes -> skip.disturbance().label() + " needs " + nodes).stream())

@@ -65,7 +65,7 @@ public record TrialRequest(
         records = List.copyOf(records);
     }
 
-    /** The same for other texts of its files, and some of its disturbances. */
+    /** Returns a copy for other texts of its files, and some of its disturbances. */
     public TrialRequest with(List<JobFile> copies, Selection some) {
         boolean releases = !oldFiles.isEmpty() && some.all().stream().anyMatch(Selection.OF_RELEASE::contains);
         return new TrialRequest(
@@ -87,7 +87,7 @@ public record TrialRequest(
                 change);
     }
 
-    /** The same jobs and requests, with a change of the agents in place of the disturbances. */
+    /** Returns a copy with a change of the agents in place of the disturbances. */
     public TrialRequest rehearsing(PlannedChange planned) {
         Selection rounds = new Selection(Selection.OF_CHANGE, Set.of(Disturbance.CHANGE));
         return new TrialRequest(
@@ -109,7 +109,7 @@ public record TrialRequest(
                 Optional.of(planned));
     }
 
-    /** The same with the disturbances that its jobs call for in this cluster. */
+    /** Returns a copy with the disturbances that its jobs make relevant in this cluster. */
     public TrialRequest forJobs(ParsedJobs parsed, Topology topology) {
         return with(
                 files,
@@ -144,7 +144,7 @@ public record TrialRequest(
         return hidden;
     }
 
-    /** Those of all the user's requests. They may be secret. */
+    /** Returns the bodies of all the user's requests. They may be secret. */
     List<String> bodies() {
         return Stream.concat(requests.stream(), records.stream().flatMap(both -> Stream.of(both.write(), both.read())))
                 .map(ServiceRequest::body)

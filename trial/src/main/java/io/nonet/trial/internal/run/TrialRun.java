@@ -35,9 +35,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Runs a trial on one cluster or several, and puts their results together. */
+/** Runs a trial, which starts the user's jobs and disturbs them, on one cluster or several, and combines their results. */
 public final class TrialRun {
-    /** For the threads of an interrupted trial to heal their faults. */
+    /** The time for the threads of an interrupted trial to heal their faults. */
     private static final long STOP_SECONDS = 20;
 
     private final TrialRequest request;
@@ -87,7 +87,7 @@ public final class TrialRun {
     }
 
     /**
-     * The same on clusters that begin as soon as each is ready. What they may have spoilt for each other is then repeated.
+     * Runs the trial on clusters that begin as soon as each is ready. What they may have spoilt for each other is then repeated.
      *
      * @param together the disturbances that share a round
      * @param alone removes them all, and gives one more for these disturbances

@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a failing check of an allocation got last.
+ * The last status and output of an allocation's failing health check.
  *
  * @param service the pointer of its origin; empty if the job file does not have the service
  * @param status that of HTTP; 0 without one
  * @param output on one line, and without secrets
  */
 public record CheckAnswer(String service, String check, int status, String output) {
-    /** Those by which a server, or a proxy in front of it, says "not yet". */
+    /** The statuses by which a server, or a proxy in front of it, says "not yet". */
     private static final Set<Integer> PASSING_STATUSES = Set.of(408, 425, 429, 502, 503, 504);
 
     /** The status, if a server is up and calls the request or itself wrong. */

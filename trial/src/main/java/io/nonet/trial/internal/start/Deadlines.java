@@ -14,7 +14,7 @@ import io.nonet.trial.internal.start.StartCause.Certainty;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Explains the timers of the job that have cut its start short. */
+/** Explains a failed start by the deadlines and timers in the job file that have cut it short. */
 final class Deadlines {
     private Deadlines() {}
 

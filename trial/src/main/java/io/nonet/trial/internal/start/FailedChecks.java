@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Explains what the failing checks of running tasks have got. */
+/** Explains a failed start by the responses that the failing health checks of running tasks have got. */
 final class FailedChecks {
     /** As Go words a call that nobody has accepted. */
     private static final Pattern NOT_CONNECTED = Pattern.compile("dial tcp \\S*:(\\d{1,5}): ");

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
-/** What the errors of programs and drivers mean under Nomad, where their own words do not tell. */
+/** Explains the error messages of common programs and drivers, where these do not say what to change in a Nomad job. */
 final class KnownErrors {
     private record Row(Pattern error, BiPredicate<GroupBlock, TaskBlock> applies, String remedy) {
         Row(String error, BiPredicate<GroupBlock, TaskBlock> applies, String remedy) {

@@ -35,7 +35,10 @@ public record StartCause(
         FAILURE,
         /** The file does not fit what the task does, and waiting is unlikely to change that. */
         MISMATCH,
-        /** The same, but some programs pass through this state, such as a database that sets itself up on the loopback address. */
+        /**
+         * The file probably does not fit the task, but some programs pass through this state, such as a database that sets itself up on the
+         * loopback address.
+         */
         LIKELY_MISMATCH,
         /** A failure that may end when another task is up, or follow from the mistake of another. */
         FAILED_CALL,
@@ -62,12 +65,12 @@ public record StartCause(
         return new StartCause(type, certainty, task, origin, text, remedy, changes, count);
     }
 
-    /** The same for a task that runs again, and may succeed this time. */
+    /** Returns a copy for a task that runs again, and may succeed this time. */
     StartCause whileRetrying() {
         return new StartCause(type, Certainty.WAITING, task, origin, text, remedy, changes, times);
     }
 
-    /** Its text, and what to do, in sentences. */
+    /** Returns its text, and what to do, in sentences. */
     public String withItsFix() {
         return Stream.of(Stream.of(text), remedy.stream(), changes.stream().map(Advice::why))
                 .flatMap(part -> part)

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An instance that is not healthy, with its causes, and what these amount to.
+ * An allocation that does not become healthy, with the causes that were found, and whether these mean that it never will.
  *
  * @param causes at least one, the most telling first
  */

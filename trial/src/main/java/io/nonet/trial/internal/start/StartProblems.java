@@ -12,10 +12,10 @@ import io.nonet.trial.internal.round.Group;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the problems of one job out of the causes of its start. */
+/** Turns the causes of a job's failed start into the problems that the result lists. */
 public record StartProblems(String job, String file, boolean isBatch) {
     /**
-     * That of a start which has failed.
+     * Returns the problem of a start which has failed.
      *
      * @param log the file with the task's output
      */
@@ -23,12 +23,12 @@ public record StartProblems(String job, String file, boolean isBatch) {
         return problem(failure(), facts, log);
     }
 
-    /** That of a start which goes on. */
+    /** Returns the problem of a start which goes on. */
     public Problem soFar(StartFacts facts, Optional<String> log) {
         return problem(isBatch ? "has not completed yet" : "has not started yet", facts, log);
     }
 
-    /** That of a job which is healthy only because no check calls its port. */
+    /** Returns the problem of a job which is healthy only because no check calls its port. */
     public Problem unreachable(StartFacts facts) {
         return problem(
                 "cannot be reached: its port does not lead to task "
@@ -38,7 +38,7 @@ public record StartProblems(String job, String file, boolean isBatch) {
                 Optional.empty());
     }
 
-    /** That of a start which has failed, and which no rule explains. */
+    /** Returns the problem of a start which has failed, and which no rule explains. */
     public Problem unexplained(String reason, Origin origin) {
         Finding failure = Findings.at(origin, FindingType.NOT_STARTED.finding(reason));
         return new Problem(

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an operator would look at if an instance does not start.
+ * The evidence that an operator would look at if an allocation does not start: its events, logs and ports.
  *
  * @param allocations those of the instance, the newest last. All else is about the newest
  * @param logs by task
@@ -69,7 +69,7 @@ public record StartRecord(
                 : this;
     }
 
-    /** Its failures and the responses to its checks, which an accepted finding may quote. Each line begins with a line break. */
+    /** Returns its failures and the responses to its checks, which an accepted finding may quote. Each line begins with a line break. */
     public String inNomadsWords() {
         return Stream.concat(
                         events().failedStarts().stream().map(TaskEvent::message),

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** All rules about a start. */
+/** Applies all rules that explain why an allocation does not become healthy. */
 public final class StartRules {
     private StartRules() {}
 

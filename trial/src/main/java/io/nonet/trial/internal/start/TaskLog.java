@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public record TaskLog(List<String> stdout, List<String> stderr) {
     public static final TaskLog EMPTY = new TaskLog(List.of(), List.of());
 
-    /** Of the stack traces of Java, Node, Python, Ruby, Go, Rust and PHP. */
+    /** It matches a frame of the stack traces of Java, Node, Python, Ruby, Go, Rust and PHP. */
     private static final Pattern FRAME = Pattern.compile("^\\s+(at |from |File \"|raise |throw |\\d+: |\\.\\.\\. \\d+ )"
             + "|^\\s*[\\^~]+\\s*$|^(Traceback \\(|During handling of|The above exception|goroutine \\d|created by |#\\d+ )"
             + "|^(Node\\.js v|node:\\S+$|Emitted 'error'|note: run with|exit status \\d|(?i:stack ?(back)?trace):)"
@@ -108,7 +108,7 @@ public record TaskLog(List<String> stdout, List<String> stderr) {
         return line.startsWith("  ") || line.startsWith("\t");
     }
 
-    /** Its errors in a sentence; without any, how each stream ends. */
+    /** Returns its errors in a sentence; without any, how each stream ends. */
     String summary() {
         List<String> errors = errors();
         if (!errors.isEmpty()) {

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** RabbitMQ and LavinMQ: persistent messages in a durable queue, each confirmed. */
+/** The {@link Protocol} of RabbitMQ and LavinMQ. Test records are persistent messages in a durable queue, and each is confirmed. */
 final class Amqp implements Protocol {
     private static final String GUEST = "guest";
     private static final int PERSISTENT = 2;

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * A job's own database or broker, as a store for numbered records.
+ * A database or broker that the user's job runs. Nonet writes numbered test records to it, to find out whether a disturbance loses data.
  *
  * <p>Thread-safe. Each login, write and read ends within the timeout; a read from a queue goes on while messages arrive. Messages of
  * errors are Nonet's own words, have no cause, and hold no secret.

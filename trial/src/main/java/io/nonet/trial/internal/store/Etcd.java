@@ -26,7 +26,7 @@ import nonet.internal.okhttp3.RequestBody;
 import nonet.internal.okhttp3.Response;
 import org.postgresql.ssl.NonValidatingFactory;
 
-/** etcd from 3.4 on: keys under a prefix, through the JSON gateway of its client port. */
+/** The {@link Protocol} of etcd from 3.4 on. Test records are keys under a prefix, written through the JSON gateway of its client port. */
 final class Etcd implements Protocol {
     private static final JsonMapper JSON = new JsonMapper();
     private static final MediaType JSON_TYPE = MediaType.get("application/json");

@@ -4,7 +4,7 @@ import io.nonet.trial.internal.round.Requests;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A call that failed, in Nonet's own words. It has no cause, since the words of a client or server may quote a secret. */
+/** A failed call to a job's database, described in Nonet's own words. It has no cause, since the words of a client or server may quote a secret. */
 public final class Failure extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;

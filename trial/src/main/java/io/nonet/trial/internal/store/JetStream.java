@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
 
-/** NATS with JetStream: acknowledged messages in a file stream, with up to three replicas. */
+/** The {@link Protocol} of NATS with JetStream. Test records are acknowledged messages in a file stream, with up to three replicas. */
 final class JetStream implements Protocol {
     private static final String API = "$JS.API.STREAM.";
     private static final String MARK = "end";

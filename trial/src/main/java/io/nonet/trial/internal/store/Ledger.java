@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes numbered records to a store, remembers which were acknowledged, and tells how many of these are lost. Thread-safe. */
+/** Writes numbered test records to a job's database, remembers which were acknowledged, and tells how many of these are lost. Thread-safe. */
 public final class Ledger {
     private final Store store;
     private final AtomicLong numbers = new AtomicLong(Store.FIRST);

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.store;
 
 /**
- * What a client may log in with.
+ * The credentials with which Nonet may log in to a job's database.
  *
  * @param user empty if the protocol needs none
  * @param password empty if the job gives none

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The login that worked last, and the search for a new one when the job's password has changed. Thread-safe. */
+/** Remembers the credentials that last worked for a job's database, and searches for new ones when its password has changed. Thread-safe. */
 final class Logins {
     private final Login first;
     private final Duration pause;

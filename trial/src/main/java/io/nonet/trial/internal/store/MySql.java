@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
-/** MySQL and MariaDB: a table in the job's database, or in one of Nonet's own if the job names none. */
+/**
+ * The {@link Protocol} of MySQL and MariaDB. Test records are rows of a table in the job's database, or in one of Nonet's own if the job
+ * names none.
+ */
 final class MySql implements Protocol {
     private static final int NO_DATABASE = 1049;
     private static final int NO_TABLE = 1146;

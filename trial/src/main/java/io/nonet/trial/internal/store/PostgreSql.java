@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.postgresql.ssl.NonValidatingFactory;
 
-/** PostgreSQL: a table in the job's database. */
+/** The {@link Protocol} of PostgreSQL. Test records are rows of a table in the job's database. */
 final class PostgreSql implements Protocol {
     @Override
     public String name() {
@@ -54,7 +54,7 @@ final class PostgreSql implements Protocol {
                 .toList();
     }
 
-    /** That of Spilo or Patroni, whose variables win over its file. */
+    /** Returns the superuser of Spilo or Patroni, whose variables win over its file. */
     private static Optional<Login> superuser(RunningTask task) {
         List<String> files = Stream.concat(
                         task.arguments().stream()

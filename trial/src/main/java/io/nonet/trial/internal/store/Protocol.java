@@ -6,13 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The language of one kind of server. {@link Database} lists them all.
+ * The client for one kind of database server, through which Nonet writes and reads numbered test records to detect lost data.
+ * {@link Database} lists them all.
  *
  * <p>Calls throw what their client throws, and {@link #explain} puts that into Nonet's words. They need no time limits and need not
  * close what they open, since {@link SessionSocket} does both.
  */
 interface Protocol {
-    /** Such as {@code PostgreSQL}. */
+    /** Returns a text such as {@code PostgreSQL}. */
     String name();
 
     boolean isServedBy(RunningTask task);

@@ -19,7 +19,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Redis, Valkey and KeyDB: the members of a set. */
+/** The {@link Protocol} of Redis, Valkey and KeyDB. Test records are the members of a set. */
 final class Redis implements Protocol {
     private static final Pattern PASSWORD_OPTION = Pattern.compile("--requirepass(?:[= ](.+))?");
     private static final Pattern FILE = Pattern.compile("[\\w./-]+\\.(conf|sh)");

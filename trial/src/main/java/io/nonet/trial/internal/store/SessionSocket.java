@@ -16,7 +16,7 @@ import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The socket of one session, and the time limit of its calls.
+ * The socket of one session with a job's database, and the time limit of its calls.
  *
  * <p>A client gets this one socket, which uses no proxy, so it cannot reconnect or follow a redirect. A call that fails or takes too
  * long closes it.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Records as the rows of a table with one column, each in a transaction of its own. */
+/** Writes and reads numbered test records as the rows of a table with one column, each in a transaction of its own. */
 abstract class SqlSession implements Protocol.Session {
     private final Connection connection;
     private final String table;

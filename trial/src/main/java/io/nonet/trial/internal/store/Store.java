@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Set;
 
-/** Something that keeps numbered records, in one instance or several. Thread-safe. The messages of its errors may be shown. */
+/**
+ * A database or API of the user's job to which Nonet writes numbered test records, to detect lost data. It may have one instance or
+ * several. Thread-safe. The messages of its errors may be shown.
+ */
 public interface Store {
     /** The number of the record that was written when the store was opened. Whoever has it is this store, or a copy. */
     long FIRST = 0;
 
-    /** Such as {@code PostgreSQL}. */
+    /** Returns a text such as {@code PostgreSQL}. */
     String protocol();
 
     /** Connects to one instance. */
@@ -27,12 +30,12 @@ public interface Store {
         return e instanceof Failure failure && failure.kind() == Failure.Kind.READ_ONLY;
     }
 
-    /** For one thread at a time. It is of no more use once a call has failed. */
+    /** A session is for one thread at a time. It is of no more use once a call has failed. */
     interface Session extends AutoCloseable {
         /** Returns only when the instance has acknowledged the record. */
         void write(long number) throws IOException;
 
-        /** Those of the wanted records that it has, and perhaps others. */
+        /** Returns those of the wanted records that it has, and perhaps others. */
         Set<Long> read(Set<Long> wanted) throws IOException;
 
         /** Whether the instance has this store or a copy of it. Changes nothing there. */

@@ -31,17 +31,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The findings that a trial will probably have, by the job file and its images alone. No verdict depends on them.
+ * Predicts from the job file and its images alone which problems a trial will probably find. No verdict depends on them.
  *
  * @param limits what they accept is not suspected
  * @param onlyStarts whether nothing will disturb the job, so that only its start can fail
  * @param images what the image of a task declares; empty if that is not known
  */
 public record Suspicions(Limits limits, boolean onlyStarts, Function<TaskBlock, Optional<ImageConfig>> images) {
-    /** For a usual trial, by the file alone. */
+    /** The predictions for a usual trial, by the file alone. */
     public static final Suspicions OF_FILE = new Suspicions(Limits.DEFAULT, false, task -> Optional.empty());
 
-    /** Those of jobs that run together, after what a dry run tells as missing. */
+    /** Returns the predictions of jobs that run together, after what a dry run tells as missing. */
     public List<Finding> ofTrial(List<AdaptedJob> jobs, Topology topology) {
         List<Finding> found = new ArrayList<>();
         for (AdaptedJob job : jobs) {

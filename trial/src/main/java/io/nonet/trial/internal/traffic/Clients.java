@@ -53,7 +53,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The clients that send requests to the jobs' services for as long as a trial lasts, and the ports by which a check reaches these. */
+/**
+ * Nonet's test clients, which send requests to the jobs' services for as long as a trial lasts. It also opens the local ports by which the
+ * user's check reaches these services.
+ */
 public final class Clients implements AutoCloseable {
     private static final int PER_PROBE = 4;
     private static final int MOST_FOR_DISTANCE = 4;
@@ -67,10 +70,10 @@ public final class Clients implements AutoCloseable {
 
     /** Each costs a login, and PostgreSQL a process. */
     private static final int WRITERS = 2;
-    /** With its connection and its login. */
+    /** The round trips of one write, with its connection and its login. */
     private static final int TRIPS_OF_A_WRITE = 10;
 
-    /** For the first answer to a request of the user's. */
+    /** The time allowed for the first answer to a request of the user's. */
     private static final Duration LONGEST_ANSWER = Duration.ofMinutes(1);
     /** Consul checks a proxy every 10 s, and then tells the others. */
     private static final Duration TO_CARRY = Duration.ofSeconds(30);
@@ -580,7 +583,7 @@ public final class Clients implements AutoCloseable {
         return addresses;
     }
 
-    /** Those that are still sent. */
+    /** Returns the probes that are still sent. */
     public List<ServiceProbe> probes() {
         return List.copyOf(senders.keySet());
     }

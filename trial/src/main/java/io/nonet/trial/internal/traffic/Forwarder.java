@@ -31,7 +31,7 @@ public final class Forwarder implements AutoCloseable {
         default void failed(Target target, IOException why) {}
     }
 
-    /** For programs that close their side as soon as they have sent their request. */
+    /** The time allowed for programs that close their side as soon as they have sent their request. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
     /** A pool opens all its connections at once. */

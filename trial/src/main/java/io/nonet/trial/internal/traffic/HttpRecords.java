@@ -28,7 +28,10 @@ import java.util.stream.IntStream;
 import nonet.internal.okhttp3.HttpUrl;
 import nonet.internal.okhttp3.Response;
 
-/** Any HTTP service as a store, by the user's requests. Its addresses are those on the cluster's network. */
+/**
+ * Uses any HTTP service as a store for numbered test records, with the write and read requests that the user has given. Its addresses are
+ * those on the cluster's network.
+ */
 final class HttpRecords implements Store {
     private static final JsonMapper JSON = new JsonMapper();
     private static final long LONGEST_ANSWER = 16 << 20;

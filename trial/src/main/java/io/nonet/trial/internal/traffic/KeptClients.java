@@ -15,7 +15,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Clients that each keep a connection to one instance, and use it until it ends, even if the instance is no longer listed. */
+/**
+ * Test clients that each keep one connection to one instance of a service, as a connection pool does. They use it until it ends, even if
+ * the instance is no longer registered.
+ */
 final class KeptClients implements AutoCloseable {
     /** Servers close a connection that is idle for a second or two. */
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -38,7 +41,7 @@ final class KeptClients implements AutoCloseable {
         String reason(IOException e);
     }
 
-    /** For one thread at a time. */
+    /** A connection is for one thread at a time. */
     interface Connection extends AutoCloseable {
         /** Sends one request. Returns whether the server lets the connection stay open. */
         boolean ask() throws IOException;
@@ -74,7 +77,7 @@ final class KeptClients implements AutoCloseable {
         }
     }
 
-    /** Those that are open, and those that have ended since this moment of the timeline. */
+    /** Returns the connections that are open, and those that have ended since this moment of the timeline. */
     List<KeptConnection> since(long from) {
         return Stream.concat(
                         ended.stream().filter(one -> one.end().orElseThrow() >= from),

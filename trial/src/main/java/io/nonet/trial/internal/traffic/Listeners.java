@@ -33,7 +33,7 @@ record Listeners(Cluster cluster, RunningJob job, Group group, Allocation alloca
                 .toList();
     }
 
-    /** Those of these tasks that listen on the port, each with only the programs that do. */
+    /** Returns the tasks that listen on the port, each with only the programs that do. */
     List<RunningTask> owners(List<RunningTask> tasks) {
         Map<String, Integer> outside = outside();
         return tasks.stream()

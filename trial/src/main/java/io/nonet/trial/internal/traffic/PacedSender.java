@@ -18,7 +18,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** Keeps requests of every age under way at each instance of a slow service, so that a stop which can cut one off does. */
+/**
+ * Keeps staggered requests in flight at each instance of a slow service, so that a task that stops without finishing its requests is
+ * certain to cut one off.
+ */
 final class PacedSender implements Sender {
     private static final Duration TICK = Duration.ofMillis(20);
 

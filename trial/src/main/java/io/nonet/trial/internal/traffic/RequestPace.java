@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * How a slow service is asked.
+ * The time that a slow service takes to respond, and how many requests Nonet keeps in flight to it.
  *
  * @param answer how long one takes
  * @param atOnce how many requests an instance works on side by side. More would only wait, and a stop would cut off what no user sends.

@@ -4,9 +4,9 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import java.util.List;
 
-/** Clients that send the requests of one probe until they are closed. Safe for use by several threads. */
+/** A set of test clients that send the same request to a service until they are closed. Safe for use by several threads. */
 interface Sender extends AutoCloseable {
-    /** Those that have ended. */
+    /** Returns the requests that have ended. */
     List<Answered> requests();
 
     /** The moment of the timeline before which all requests have ended. */

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The instances of a service as a caller knows them who learns of a stop a moment late. Nonet's own clients follow the catalog so closely
- * that only luck would decide whether a request meets an instance that has stopped. Thread-safe.
+ * Lists the instances of a service with a delay, like a caller that learns late that one has stopped. Nonet's own clients follow the
+ * catalog so closely that only luck would decide whether a request meets an instance that has stopped. Thread-safe.
  */
 final class StaleAddresses implements Supplier<List<Target>> {
     private final Supplier<List<Target>> listed;

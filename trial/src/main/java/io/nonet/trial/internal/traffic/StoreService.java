@@ -25,9 +25,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** A service at which the records of a ledger can be read: the one that takes them, or a replica. */
+/** A service from which Nonet can read back its numbered test records: the one that took the writes, or a replica. */
 final class StoreService {
-    /** For replicas to catch up, and for a server that has just come back. */
+    /** The time allowed for replicas to catch up, and for a server that has just come back. */
     private static final Duration TO_READ = Duration.ofSeconds(30);
     /** A replica that has got nothing for so long is none. Redis and PostgreSQL wait 5 s before they connect again. */
     private static final Duration WITHOUT_PROGRESS = Duration.ofSeconds(12);

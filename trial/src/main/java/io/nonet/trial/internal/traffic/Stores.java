@@ -53,7 +53,7 @@ final class Stores implements AutoCloseable {
     private final Map<StoreService, String> writePorts = new HashMap<>();
     /** The protocol of each service that takes no writes, and may be a replica. */
     private final Map<ServiceProbe, String> readOnly = new LinkedHashMap<>();
-    /** Those whose program has a server beside it, which Nonet cannot reach that way. */
+    /** The probes whose program has a server beside it, which Nonet cannot reach that way. */
     private final Set<ServiceProbe> besideAServer = new LinkedHashSet<>();
     /** By the ids of allocations. */
     private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
@@ -196,7 +196,7 @@ final class Stores implements AutoCloseable {
         }
     }
 
-    /** Those of the tasks whose servers a probe may reach. The other ports of a server, such as that of its metrics, never answer. */
+    /** Returns those of the tasks whose servers a probe may reach. The other ports of a server, such as that of its metrics, never answer. */
     private List<RunningTask> serversOf(ServiceProbe probe, Group group, List<RunningTask> tasks) {
         String port = probe.registrations().get(0).port();
         return tasks.stream()
@@ -386,7 +386,7 @@ final class Stores implements AutoCloseable {
         return targets.listed(probe, () -> instances(probe), portOf(probe));
     }
 
-    /** Without those of another job whose service has the same name. */
+    /** Returns the instances, without those of another job whose service has the same name. */
     private List<Instance> instances(ServiceProbe probe) {
         List<Instance> listed = targets.instances(probe).get();
         try {

@@ -69,7 +69,7 @@ final class Targets {
         return listed(probe, instances(probe), port);
     }
 
-    /** The same for some of them. */
+    /** Returns the addresses of some of the instances. */
     Supplier<List<Target>> listed(ServiceProbe probe, Supplier<List<Instance>> instances, String port) {
         NomadClient nomad = nomadOf(probe.service());
         return () -> instances.get().stream()

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps a trial's own requests from overloading the host. Senders leave out turns unless the round needs them all, and more while the
- * control waits for a processor. Thread-safe.
+ * Keeps a trial's own test requests from overloading the host. Senders skip some of their turns unless the current disturbance needs them
+ * all, and skip more while the host is short of processor time. Thread-safe.
  */
 final class Throttle {
     /** Four senders then still ask twelve times a second. */
@@ -39,13 +39,13 @@ final class Throttle {
         forTheHost = Math.max(1, Math.min(MOST, forTheHost * (isCrowded ? 1.3 : 0.85)));
     }
 
-    /** Of how many turns senders with this pause take one. */
+    /** Returns n if senders with this pause take one of n turns. */
     int turns(Duration pause) {
         int wanted = isFullRateNeeded ? Math.min(MOST_IF_NEEDED, (int) forTheHost) : Math.max(USUAL, (int) forTheHost);
         return (int) Math.max(1, Math.min(wanted, LONGEST_PAUSE.dividedBy(pause)));
     }
 
-    /** For all senders of one probe, which count their turns together. */
+    /** Throttles a client for all senders of one probe, which count their turns together. */
     Client apply(Client client, Duration pause) {
         AtomicLong turn = new AtomicLong();
         return new Client() {

@@ -110,7 +110,7 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
         return failure.orElseGet(() -> Requests.withoutInstance(start));
     }
 
-    /** Those to try for one record, the likeliest first. */
+    /** Returns the targets to try for one record, the likeliest first. */
     private List<Target> candidates() {
         Optional<Target> last = lastWriter;
         return listed.get().stream()

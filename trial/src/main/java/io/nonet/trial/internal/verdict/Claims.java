@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says what a round shows of one job: that it answers, keeps its data, and does its work. Each needs evidence of its own. A job makes a
- * claim only if it has a service, may have state, or has work that no request shows.
+ * Says which of three claims one disturbance has verified about a job: that it answers requests, keeps its data, and does its work. Each
+ * needs evidence of its own. A claim applies only if the job has a service, may have state, or has work that no request shows.
  *
  * @param findings all of the job's, after the excuses
  */

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a verdict on a job covers.
+ * Lists which services of a job got requests during a disturbance, and what was not checked.
  *
  * @param asked each probe, and the user's check
  * @param notChecked what it does not speak of

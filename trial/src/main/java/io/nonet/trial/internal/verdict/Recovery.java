@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells a trial in what state a round has left its jobs. */
+/** Tells whether the jobs have recovered after a disturbance, so that the trial knows how to go on. */
 public final class Recovery {
     private Recovery() {}
 
