@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A fault that is in place, or was being injected when its process was killed.
+ * An entry of a cluster's fault journal: a fault that is in place, or was being injected when its process was killed.
  *
  * @param id unique in the cluster, such as {@code f1}
  * @param since when its injection began

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Describes what a fault affects as data for the run file. */
+/** Lists the nodes, agents and links that a fault affects, as data for the run file. */
 final class AffectedParts {
     private AffectedParts() {}
 

@@ -175,7 +175,7 @@ public final class Injection implements AutoCloseable {
     /**
      * Waits until the cluster is {@linkplain io.nonet.cluster.Readiness ready} again, including the votes of all servers. Use it when no
      * other fault is active. The result is recorded as a check. If the cluster does not {@linkplain io.nonet.cluster.Readiness#heal heal by
-     * itself} and Nonet's help makes it ready, the run has a warning instead.
+     * itself} and a repair by Nonet makes it ready, the run has a warning instead.
      *
      * @return how long it took
      * @throws io.nonet.cluster.NotReadyException if it is not ready within the limit

@@ -79,7 +79,7 @@ public interface Operator {
     /**
      * A copy that returns as soon as it has acted, for a test that measures how the cluster copes. A fault is in place, and {@link
      * Injections#awaitEffect} proves it. A drain has begun. After a change of nodes, a restore or a rotation, the cluster may lack leaders,
-     * and gets no help. The refusals stay, and so do the waits within an upgrade or a configuration, which go from agent to agent.
+     * and gets no repair. The refusals stay, and so do the waits within an upgrade or a configuration, which go from agent to agent.
      */
     Operator withoutWaiting();
 
@@ -202,7 +202,7 @@ public interface Operator {
     Healed heal();
 
     /**
-     * Waits up to three minutes until the cluster is ready, and helps if it does not heal by itself. Does not wait while faults are active,
+     * Waits up to three minutes until the cluster is ready, and repairs it if it does not heal by itself. Does not wait while faults are active,
      * or an operation is unfinished.
      *
      * @throws io.nonet.cluster.NotReadyException if it is not ready by then

@@ -60,7 +60,7 @@ record Recovery(Session session) {
         }
     }
 
-    /** The words for a recovery, which has no time if Nonet has helped. */
+    /** The words for a recovery, which has no time if Nonet has repaired something. */
     static String readyAgain(Optional<Duration> took) {
         return "ready again after " + took.map(Words::seconds).orElse("help by Nonet");
     }

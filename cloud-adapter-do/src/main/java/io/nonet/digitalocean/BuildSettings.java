@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the system properties and the environment say about the droplets of tests.
+ * The settings for tests on DigitalOcean, such as the budget and the region, as read from system properties and the environment.
  *
  * @param budget in US dollars, for the whole build
  */

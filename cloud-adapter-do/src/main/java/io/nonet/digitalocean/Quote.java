@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A checked plan, and its price in US dollars.
+ * A {@link LaunchPlan} that was checked against the DigitalOcean account, and its price in US dollars.
  *
  * @param image the slug of the image that the droplets boot from
  * @param range the range of the private network

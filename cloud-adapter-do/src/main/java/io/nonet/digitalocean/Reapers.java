@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * The {@link Reaper}s of this user's runs, from all projects.
+ * Finds and starts the {@link Reaper} processes, which delete expired droplets, for all projects of this user.
  *
  * @param environment names the cache and the token
  * @param starter starts the reaper of a folder

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.pki.Identity;
 
-/** The credentials for a cluster's agents: the CA certificate, and the operator's certificate with its key. */
+/** The credentials for a cluster's agents: the CA certificate, and the client certificate and key with which an operator calls them. */
 public record Access(String caCertificatePem, Identity operator) {
     public Access {
         requireNonNull(caCertificatePem, "caCertificatePem");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Upgrades the agent of a node, as {@link Cluster#upgrade} describes, without checking the version.
+ * Upgrades the Consul or Nomad agent of one node, as {@link Cluster#upgrade} describes, without checking the version.
  *
  * @param limit the time for the restarted agent to report the new version, and then for the node's checks to pass; a slow host gets longer
  */

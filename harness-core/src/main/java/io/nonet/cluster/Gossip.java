@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The members that the agents of a system see at one moment.
+ * The gossip members that all Consul agents, or all Nomad servers, see at one moment.
  *
  * <p>Gossip alone contacts a lost member only every 30 s, and can go wrong: if an agent hears that autopilot removed a server after it
  * heard that the server returned, it shows the server as leaving for ever (seen with Consul 1.14.3). A join is newer than both messages

@@ -1,6 +1,6 @@
 package io.nonet.cluster;
 
-/** Says when the cluster and the logs of a test run are kept after its end. */
+/** Says what is kept at the end of a test run: its cluster, and its attachments, such as logs. */
 public enum Keep {
     /** Keep the cluster and the attachments. */
     ALWAYS,

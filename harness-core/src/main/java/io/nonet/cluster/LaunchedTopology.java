@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Keeps the topology with which a cluster was launched in its run, so that it can be launched again. */
+/** Saves the topology with which a cluster was launched in the folder of its recorded run, so that it can be launched again. */
 public final class LaunchedTopology {
     private static final String FILE = "topology.json";
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -7,7 +7,8 @@ import io.nonet.topology.config.MachineFile;
 import java.util.List;
 
 /**
- * What a {@link Provisioner} does for {@link NodeChanges}. All methods throw {@link EnvironmentUnusableException} if the provider refuses.
+ * The operations that a {@link Provisioner} offers for adding, removing and moving the nodes of a running cluster ({@link NodeChanges}).
+ * All methods throw {@link EnvironmentUnusableException} if the provider refuses.
  */
 public interface NodeProvisioner {
     /** The addresses that were last recorded, also of nodes without a machine. */

@@ -47,12 +47,12 @@ record Procedure(Cluster cluster) {
         });
     }
 
-    /** A step that is {@link Repair}, and so may be left out. */
+    /** A step that is a {@link Repair}, and so may be left out. */
     void repair(String what, Runnable repair) {
         Repair.perform(cluster.timeline(), what, repair);
     }
 
-    /** {@link #retry} for calls that are {@link Repair}. */
+    /** {@link #retry} for calls that are a {@link Repair}. */
     void retryAsRepair(String what, Runnable calls) {
         repair(what, () -> repeat(what, calls));
     }

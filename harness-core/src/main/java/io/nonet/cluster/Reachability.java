@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds out which agents a node can reach now. It connects as its own agents do, so network faults affect it. */
+/** Finds out which other agents a node can connect to right now. It connects as its own agents do, so network faults affect it. */
 final class Reachability {
     /** Twice the longest latency that random faults add to a request and its answer. */
     private static final Duration ANSWER = Duration.ofSeconds(2);

@@ -153,7 +153,7 @@ public final class Readiness {
     }
 
     /**
-     * Waits for as long as the agents' timers may need to make the cluster ready again after a failure, and does not help.
+     * Waits for as long as the agents' timers may need to make the cluster ready again after a failure, and repairs nothing.
      *
      * @return what is still wrong then; empty if the cluster has healed by itself
      */
@@ -168,7 +168,7 @@ public final class Readiness {
 
     /**
      * Waits until the cluster is ready again after a failure. Makes agents that have lost each other join again, as an operator would:
-     * gossip alone does this late or not at all. The run records that as Nonet's help, so before a check or a figure use {@link #heal}.
+     * gossip alone does this late or not at all. The run records that as a repair, so before a check or a figure use {@link #heal}.
      *
      * @param limit for the timers of the default cluster; agents with slower ones get as much more as these may take. If only
      *     Consul's catalog is behind by then, the agents get two more minutes to sync it
@@ -179,12 +179,12 @@ public final class Readiness {
     }
 
     /**
-     * Waits until the cluster is ready again, but leaves it to itself for half of the limit. Nonet helps sooner only where waiting is known
+     * Waits until the cluster is ready again, but leaves it to itself for half of the limit. Nonet repairs it sooner only where waiting is known
      * to be of no use: gossip keeps showing a member as leaving, or {@code drain_on_shutdown} has left a client ineligible. It warns when
-     * it helps. After {@link Cluster#disableRepair} it never helps, and gives up early on what is {@link #halted} or ineligible.
+     * it helps. After {@link Cluster#disableRepair} it never repairs, and gives up early on what is {@link #halted} or ineligible.
      *
      * @param limit at least two minutes, since gossip calls a lost member only every 30 s
-     * @return how long the cluster took by itself; empty if it was helped
+     * @return how long the cluster took by itself; empty if it was repaired
      */
     public Optional<Duration> heal(Duration limit) {
         long start = cluster.timeline().nanos();

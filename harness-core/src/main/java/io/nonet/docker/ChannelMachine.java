@@ -23,7 +23,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A container that gets its commands and files through a {@link CommandChannel}. */
+/**
+ * A {@link Machine} in a container that gets its commands and files through a {@link CommandChannel}, which is faster than Docker's own
+ * {@code exec}.
+ */
 record ChannelMachine(Machine plain, CommandChannel channel) implements Machine {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

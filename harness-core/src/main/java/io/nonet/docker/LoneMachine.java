@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A machine without a network, on which no agent runs. It is for the agents' commands, such as the one that parses a job file. */
+/**
+ * A container of the machine image without a network, in which no agent runs. It is for the agents' commands, such as the one that parses a
+ * job file.
+ */
 public final class LoneMachine implements AutoCloseable {
     private final TemporaryContainer container;
     private final Machine machine;

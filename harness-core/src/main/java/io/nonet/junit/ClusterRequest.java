@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * The cluster that a test needs.
+ * The topology and the options of the cluster that a JUnit test needs.
  *
  * @param topology its name is ignored; each cluster gets a unique one
  * @param fresh whether the test needs a new cluster, which no other test uses

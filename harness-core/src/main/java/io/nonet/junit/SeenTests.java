@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The results of the tests during one start of a {@link NonetCluster}. It gets none if JUnit's listeners are off, or have another class
- * loader, as with Quarkus. Thread-safe.
+ * Collects the results of the JUnit tests that run while a {@link NonetCluster} is started. It gets none if JUnit's listeners are off, or
+ * have another class loader, as with Quarkus. Thread-safe.
  */
 final class SeenTests implements AutoCloseable {
     private static final Set<SeenTests> OPEN = ConcurrentHashMap.newKeySet();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The run of one test: its record, the cluster that it has borrowed, and the logs and state that are saved if it fails. */
+/** The recorded run of one JUnit test: its timeline, the cluster that it has borrowed, and the logs and state that are saved if it fails. */
 final class TestRun implements LaunchFailure {
     /** Causes may form a cycle. */
     private static final int MOST_CAUSES = 10;

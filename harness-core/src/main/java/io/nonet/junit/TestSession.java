@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** A test or a test class, with its run and its cluster. It is in JUnit's store, which closes it at their end. */
+/** The state of one JUnit test or test class: its recorded run and its cluster. It is in JUnit's store, which closes it at their end. */
 final class TestSession implements AutoCloseable {
     final TestRun run;
     final long seed;

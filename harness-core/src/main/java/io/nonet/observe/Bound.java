@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 
 /**
- * The limit for a measurement, and its formula.
+ * The upper limit for a measurement, such as the time of an election, and the formula that it follows from.
  *
  * @param limit the largest allowed value; finite
  * @param formula how the limit was computed, as text, such as {@code 2 × election timeout × raft multiplier}

@@ -1,6 +1,6 @@
 package io.nonet.observe;
 
-/** The result of a run. */
+/** The result of a run, which is one recorded test or command. */
 public enum Verdict {
     /** All checks passed, and could have failed. */
     PASSED,

@@ -439,7 +439,7 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
 
     /**
      * Heals a network fault, waits until all servers agree on a leader by themselves, and returns it. A server that gossip keeps showing as
-     * leaving never gets back into Raft by itself. Then there is no figure, but a warning and Nonet's help.
+     * leaving never gets back into Raft by itself. Then there is no figure, but a warning and a repair.
      */
     NodeSpec healNetwork(Injection fault) {
         Bound bound = ElectionBound.rejoin(raftMultiplier());

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Collects the events of a history, and then pairs requests with answers to make operations of them. */
+/** Builds a {@link History} of client calls. It collects the request and response events, and then pairs them into operations. */
 final class HistoryBuilder {
     /** Twice as many as fit into Java's default heap on a machine with 4 GB; see {@code docs/figures.md}. */
     static final int MAX_OPERATIONS = 2_000_000;

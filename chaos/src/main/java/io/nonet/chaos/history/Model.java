@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The kinds of objects that the operations of a history work on. */
+/** The kinds of objects on which the calls of a recorded history work, such as registers and locks. */
 public enum Model {
     /** A value with reads, writes and compare-and-set. */
     REGISTER,

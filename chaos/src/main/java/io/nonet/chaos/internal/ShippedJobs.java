@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fits the jobs that come with Nonet to the clients of a cluster, which stay as they are.
+ * Adapts the sample jobs that come with Nonet to the Nomad clients of a cluster, which stay as they are.
  *
  * <p>The job files name {@code dc1} and {@code raw_exec}. A stock client lacks that driver, so there the same programs run in a container on
  * the client's network, without a bind mount or a capability. The driver {@code exec} is no substitute: it takes many seconds to fill a

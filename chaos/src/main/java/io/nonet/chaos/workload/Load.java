@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The number of client calls and their results, before and during faults.
+ * Counts the calls of the workload's clients and their results, before and during faults.
  *
  * @param before calls before the first fault
  * @param meanwhile calls while a fault with a verified effect was active

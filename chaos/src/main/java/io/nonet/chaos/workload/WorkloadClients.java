@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The running clients of a workload.
+ * The running clients of a {@link Workload}, which call Consul or Nomad while faults are injected.
  *
  * @param callers the clients that stop before the final calls
  * @param finalCalls makes the final calls, such as reading all values; returns what failed, if anything

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments {@code NODE... [SERVICE]} of a command.
+ * The parsed arguments {@code NODE... [SERVICE]} of a command such as {@code nonet kill}.
  *
  * @param nodes for {@link io.nonet.cluster.Cluster#nodes}
  */

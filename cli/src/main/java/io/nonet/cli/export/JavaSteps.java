@@ -28,7 +28,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the steps of a replay as the statements of a test, which has the variables {@code cluster}, {@code operator} and {@code folder}. */
+/**
+ * Writes the steps of a {@link Replay} of recorded commands as the statements of a JUnit test, which has the variables {@code cluster},
+ * {@code operator} and {@code folder}.
+ */
 final class JavaSteps {
     private static final String ASSERTJ = "org.assertj.core.api.Assertions";
 

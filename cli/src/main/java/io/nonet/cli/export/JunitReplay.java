@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a replay as a JUnit class: its cluster, its secrets, and one test with the {@link JavaSteps steps}. */
+/** Writes a {@link Replay} of recorded commands as a JUnit class: its cluster, its secrets, and one test with the {@link JavaSteps steps}. */
 final class JunitReplay {
     private static final Pattern PACKAGE = Pattern.compile(".*/src/\\w+/java/([\\w/]+)/[^/]+");
 

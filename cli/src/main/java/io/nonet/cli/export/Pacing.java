@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Decides the pauses between the steps of a script. During a fault they count from the step that has changed the cluster, so commands that are faster
- * or slower in the replay do not change the fault's length.
+ * Decides the pauses between the steps of an exported script that replays recorded commands. During a fault they count from the step that
+ * has changed the cluster, so commands that are faster or slower in the replay do not change the fault's length.
  */
 final class Pacing {
     private static final Duration IDLE = Duration.ofSeconds(10);

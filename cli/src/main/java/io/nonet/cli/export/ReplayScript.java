@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes a replay as a script for a POSIX shell, which calls {@code nonet}. */
+/** Writes a {@link Replay} of recorded commands as a script for a POSIX shell, which calls {@code nonet}. */
 final class ReplayScript {
     /** A line's end and a tab can stand in quotes. The others would not survive an editor or a terminal. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\n\\t]]");

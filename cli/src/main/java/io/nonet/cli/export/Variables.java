@@ -3,7 +3,7 @@ package io.nonet.cli.export;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Names the variables of an export as they are used, so that it defines no others. */
+/** Names the variables of an exported script or test as they are used, so that it defines no others. */
 final class Variables {
     private final Map<Lookup, String> names = new HashMap<>();
     private final Map<String, Integer> counts = new HashMap<>();

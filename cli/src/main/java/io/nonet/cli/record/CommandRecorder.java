@@ -36,8 +36,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records one command in the run of the kept cluster to which it connects. If that fails, it warns once, and the command goes on.
- * Thread-safe.
+ * Records one command in the history of the long-lived cluster to which it connects, which {@code nonet up} has launched. If that fails, it
+ * warns once, and the command goes on. Thread-safe.
  */
 public final class CommandRecorder {
     /** These change nothing. The dashboard records each of its buttons, and {@code up} its jobs. */

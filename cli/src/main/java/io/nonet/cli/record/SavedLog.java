@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The log of one service in a run. It outlives the node's own, and goes on with that of the node's replacement. */
+/** The saved copy of one service's log in a recorded run. It outlives the node's own, and goes on with that of the node's replacement. */
 record SavedLog(Path file) {
     static final int MOST_BYTES = 2 << 20;
 

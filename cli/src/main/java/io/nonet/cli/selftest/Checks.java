@@ -19,7 +19,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Runs checks one after the other as steps of a run, and keeps their results. One that fails does not end the others. */
+/**
+ * Runs the checks of {@code nonet selftest} one after the other as recorded steps, and keeps their results. One that fails does not end the
+ * others.
+ */
 final class Checks {
     /** The advice of an answer that lacks a field. */
     private static final String RUN_THIS = " Run nonet selftest to see what works with it.";

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * The result of one check.
+ * The result of one check of {@code nonet selftest}.
  *
  * @param id its area and name, such as {@code fault/kill}
  * @param detail what was seen, or what went wrong

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What an operator wants to know of one test of a scenario: who led, and what clients noticed. Thread-safe. */
+/** Sums up one test of a scenario for the terminal: which servers were the leaders, and what the clients noticed. Thread-safe. */
 final class CaseSummary implements ObservationListener {
     /** The names of the measurements of the longest time without an acknowledged write. */
     private static final Pattern WRITE_GAP = Pattern.compile("(.*-)?write-outage|longest-write-gap");

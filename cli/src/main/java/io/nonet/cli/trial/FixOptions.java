@@ -3,7 +3,7 @@ package io.nonet.cli.trial;
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import picocli.CommandLine.Option;
 
-/** The options with which {@code nonet try} mends job files. */
+/** The options with which {@code nonet try} fixes job files. */
 final class FixOptions extends CommandOptions {
     @Option(
             names = "--fix",

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Where droplets get their programs. */
+/** Says where droplets get the programs of Consul and Nomad from. */
 public enum Binaries {
     /** The droplets download them from the release sites. */
     DOWNLOAD,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reads the sizes of droplets. */
+/** Parses the user's choice of droplet sizes, by the role of the nodes. */
 public final class Sizes {
     private Sizes() {}
 

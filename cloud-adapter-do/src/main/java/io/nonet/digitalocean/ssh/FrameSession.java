@@ -19,7 +19,7 @@ import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.session.ClientSession;
 
 /**
- * One SSH session that carries frames.
+ * One SSH session to a droplet, which carries the {@link Frame} messages of Nonet's commands and tunnels.
  *
  * @param confirmed how many frames the machine had received before it; negative if {@code streams.pl} is gone, as after a reboot
  */

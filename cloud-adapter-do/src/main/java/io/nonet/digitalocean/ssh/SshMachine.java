@@ -233,7 +233,7 @@ public record SshMachine(
                 : Optional.empty();
     }
 
-    /** A machine that has just used up all patience gets none, or each further call would take as long. */
+    /** A machine that has just used up its whole time limit gets no more, or each further call would take as long. */
     private <T> T patiently(Duration first, Function<Duration, T> call) {
         try {
             return TimeoutRetry.call(first, call, () -> link.isGivenUp() || power.isOff());

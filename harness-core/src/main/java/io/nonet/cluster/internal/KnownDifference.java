@@ -17,8 +17,9 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * All the ways in which Nonet's clusters differ from a stock install: the vendor's packages and defaults, on machines of their own. The
- * reports and {@code docs/reference/differences.md} follow from this table, and {@code StockAgentsIT} compares it with the agents.
+ * Lists the ways in which Nonet's test clusters differ from a stock install, which has HashiCorp's packages and defaults on separate
+ * machines. The reports and {@code docs/reference/differences.md} follow from this table, and {@code StockAgentsIT} compares it with the
+ * agents.
  */
 public enum KnownDifference {
     CONSUL_MULTIPLIER(

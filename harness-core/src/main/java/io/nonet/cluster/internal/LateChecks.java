@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Checks that the JUnit extension runs at the end of each test on a cluster, which has one test at a time. Thread-safe. */
+/**
+ * Holds the checks that the JUnit extension runs at the end of each test on a cluster, such as that no task has crashed. A cluster has one
+ * test at a time. Thread-safe.
+ */
 public final class LateChecks implements AutoCloseable {
     private static final Map<String, LateChecks> BY_CLUSTER = new ConcurrentHashMap<>();
 

@@ -26,7 +26,7 @@ public record Workarounds(Topology topology, NomadClient nomad) {
         }
     }
 
-    /** Has Nomad evaluate the jobs that it skips when a client goes down, returns, or becomes eligible. That is {@link Repair}. */
+    /** Has Nomad evaluate the jobs that it skips when a client goes down, returns, or becomes eligible. That is a {@link Repair}. */
     public void evaluateSkippedJobs(Timeline timeline) {
         boolean skipsAny = VersionFacts.SKIPS_EVALUATIONS.holdsIn(topology);
         if (!skipsAny && !VersionFacts.SKIPS_SYSBATCH_EVALUATION.holdsIn(topology)) {

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One project's volume of the {@link ImageStore}, as the engine knows it. */
+/** The Docker volume in which the {@link ImageStore} keeps one project's unpacked images. */
 public record StoreVolume(String name) {
     /** The beginning of all names. Earlier releases had one volume of just this name, which their clusters still use. */
     public static final String PREFIX = "nonet-image-store";

@@ -18,15 +18,15 @@ public final class Repair {
     /** The id of all such steps in a run file. */
     public static final String STEP_ID = "nonet-help";
 
-    /** The id of the warnings that name help that was left out. */
+    /** The id of the warnings that name a repair that was left out. */
     public static final String LEFT_OUT_ID = "nonet-help-left-out";
 
-    /** The runs that get no help, each with what was left out so far. */
+    /** The runs that get no repairs, each with what was left out so far. */
     private static final Map<Timeline, Set<String>> DISABLED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private Repair() {}
 
-    /** Leaves out all help for the rest of a run. */
+    /** Turns repairs off for the rest of a run. */
     public static void disable(Timeline timeline) {
         DISABLED.putIfAbsent(timeline, ConcurrentHashMap.newKeySet());
     }
@@ -44,14 +44,14 @@ public final class Repair {
         }
     }
 
-    /** Whether Nonet has helped since this moment of the timeline. A figure about that time is not the cluster's own. */
+    /** Whether Nonet has repaired anything since this moment of the timeline. A figure about that time is not the cluster's own. */
     public static boolean wasPerformedSince(Timeline timeline, long nanos) {
         return timeline.snapshot().between(nanos, Long.MAX_VALUE).values(Step.class).stream()
                 .anyMatch(step -> step.id().equals(Optional.of(STEP_ID)));
     }
 
     /**
-     * Helps, as a step of the run; or {@linkplain #leaveOut leaves it out}.
+     * Makes a repair as a step of the run, or {@linkplain #leaveOut leaves it out}.
      *
      * @param what such as {@code make consul-0 join Consul again}
      */

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns chosen clients into the nodes of a topology. */
+/** Turns the Nomad clients that {@link ClusterFit} has planned for some jobs into the nodes of a topology. */
 final class ClientNodes {
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?");
     /** Any computer that runs nine nodes has more, in MHz and in MB. */

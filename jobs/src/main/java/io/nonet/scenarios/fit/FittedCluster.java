@@ -5,7 +5,8 @@ import io.nonet.topology.Topology;
 import java.util.List;
 
 /**
- * The result of a {@link ClusterFit}.
+ * The result of a {@link ClusterFit}: a topology on which some jobs can be placed, with what was assumed and what still keeps jobs from
+ * running.
  *
  * @param assumed what the cluster has for the jobs, in words
  * @param obstacles why jobs cannot run on it; its type is not part of the API

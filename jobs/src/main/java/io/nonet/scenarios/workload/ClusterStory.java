@@ -107,7 +107,7 @@ public interface ClusterStory {
         return step("run job " + job.id(), () -> RunningJob.run(cluster(), job));
     }
 
-    /** Waits until the cluster is ready. Nonet helps only if it does not heal by itself, and then warns. */
+    /** Waits until the cluster is ready. Nonet repairs it only if it does not heal by itself, and then warns. */
     default void awaitReady() {
         step("wait until the cluster is ready", () -> Readiness.of(cluster()).heal(Polling.READY_AGAIN));
     }

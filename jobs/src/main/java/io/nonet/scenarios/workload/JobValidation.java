@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Has Nomad validate a job on a machine that needs no agent.
+ * Validates a job with Nomad's own command, on a machine that belongs to no cluster.
  *
  * <p>Nomad's command alone does that at once, but lacks a server's admission hooks ({@code NewJobEndpoints} in {@code
  * nomad/job_endpoint.go}). Those add the tasks and ports of Connect, without which a valid job looks invalid, and have rules of their own.

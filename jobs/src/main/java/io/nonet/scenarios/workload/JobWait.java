@@ -41,7 +41,7 @@ final class JobWait {
     private final Consumer<String> warnings;
     private final StartWatch watch;
     private final Limit limitBy;
-    /** When it first saw the setback that still lasts. */
+    /** When it first saw the blocker that still lasts. */
     private final Map<StartBlocker, Long> since = new EnumMap<>(StartBlocker.class);
 
     private final Set<String> warned = new HashSet<>();
@@ -209,7 +209,7 @@ final class JobWait {
         return Optional.empty();
     }
 
-    /** Whether the setback of a task is one of this wait. Where Nomad's next attempt may well succeed, only a {@link SchedulerStall} is. */
+    /** Whether the blocker of a task is one of this wait. Where Nomad's next attempt may well succeed, only a {@link SchedulerStall} is. */
     private boolean counts(StoppedTask task, JobState state) {
         Allocation allocation = task.allocation();
         if (expectsFailure) {

@@ -108,7 +108,7 @@ public final class StartWatch {
     /**
      * Makes the same check on the state that a wait has seen.
      *
-     * @param counts whether the setback of a task is one of this wait
+     * @param counts whether the blocker of a task is one of this wait
      */
     void look(JobState state, Limit limit, Predicate<StoppedTask> counts) {
         look(state.version(), state.allocations(), state::all, limit, counts);
@@ -329,7 +329,7 @@ public final class StartWatch {
      * A task that does not run.
      *
      * @param cause the event that says why
-     * @param setback empty if Nomad will soon start it again
+     * @param blocker empty if Nomad will soon start it again
      */
     record StoppedTask(Allocation allocation, String name, Event cause, Optional<StartBlocker> setback) {
         /** When Nomad restarts the task; empty if it does not. */

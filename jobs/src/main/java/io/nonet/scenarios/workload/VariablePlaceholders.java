@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Gives the variables of a job file in HCL values that fit their type, and what they are used for. */
+/** Invents placeholder values for those HCL variables of a job file that the user has not set. Each fits its variable's type and use. */
 final class VariablePlaceholders {
     private static final Pattern UNSET = Pattern.compile("Unset variable \"([\\w-]+)\"");
     private static final Pattern COMPOSED = Pattern.compile("(?s)(\\w+)\\s*\\(\\s*[\\[{]?(.*?)[\\]}]?\\s*\\)");

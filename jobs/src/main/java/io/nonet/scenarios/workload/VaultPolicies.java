@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the policies that a job's tasks name, and with workload identities their roles.
+ * Creates the Vault policies that a job's tasks name, and their roles if the cluster uses workload identities.
  *
  * @param texts of the policies that the user gave
  * @param given the secrets that the user gave

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Steps and checks that scenarios about jobs share.
+ * The steps and checks that the scenarios about jobs share. A scenario is one of Nonet's own JUnit tests on a cluster.
  *
  * <p>From {@link #begin} on Nomad and Consul are {@linkplain NomadConsulComparison compared}; {@link #close} checks that they agreed.
  */

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Text for the table of how a job survived disturbances. */
+/** Writes the cells of the report's table that shows how a job survived each disturbance of {@code nonet try}, such as a drain. */
 public final class Survival {
     /** The result of a job that came back, but of which nothing was asked. */
     public static final String UNCHECKED = "came back, not checked";

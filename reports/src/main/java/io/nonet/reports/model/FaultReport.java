@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What happened to a fault, from its injection to the proof that it is healed.
+ * The stages of one fault for a report, from its injection to the check that it is healed.
  *
  * @param id unique in the run
  * @param targets the affected nodes, services or links

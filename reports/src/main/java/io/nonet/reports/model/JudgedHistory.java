@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The operations of clients, and whether they were consistent.
+ * The recorded calls of a test's clients for a report, and whether the consistency check has passed them.
  *
  * @param judged the recorded judgement; untrusted text
  * @param operations the number of operations

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes a run in a few sentences; untrusted text.
+ * Describes a recorded test or command in a few sentences for its report. The texts are untrusted.
  *
  * @param title such as {@code node-drain: a forced drain stops everything at once}
  * @param passed whether the run passed

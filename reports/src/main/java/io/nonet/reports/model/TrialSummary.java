@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results of a trial in one sentence. */
+/** Sums up the results of {@code nonet try} for all jobs and disturbances in one sentence. */
 public final class TrialSummary {
     private static final int MOST_NAMED = 3;
 

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects the files that the components of one node write, and tells them about the node. Not thread-safe. */
+/**
+ * Collects the configuration files that each {@link Component} of one node writes, and gives the components the node's addresses and
+ * secrets. Not thread-safe.
+ */
 public final class NodeFiles {
     public static final String CA_FILE = "/etc/nonet/tls/ca.pem";
     public static final String CERTIFICATE_FILE = "/etc/nonet/tls/node.pem";

@@ -2,7 +2,7 @@ package io.nonet.scenarios.trial;
 
 import java.util.Locale;
 
-/** A load balancer that finds its routes in the tags of services. */
+/** A load balancer, such as Traefik, that finds its routes in the tags of services. A trial can send its requests through one. */
 public enum Balancer {
     /** Reads the catalog every 15 s, as Traefik does by default. */
     TRAEFIK,

@@ -7,7 +7,7 @@ import io.nonet.scenarios.workload.JobFile;
 import java.util.List;
 
 /**
- * The result of {@link Trial#fix}.
+ * The result of {@link Trial#fix}: how the jobs fared before and after the suggested changes, and the changed files.
  *
  * @param before that of the files as they are
  * @param after that of the mended files in all disturbances; the same as before if no change has helped

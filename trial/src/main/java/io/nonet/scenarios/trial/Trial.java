@@ -211,7 +211,7 @@ public final class Trial {
     }
 
     /**
-     * Blames the jobs without a control. Else a failure on a version that Nonet was never tested with counts only if a sound job of
+     * Blames the jobs without a control. Else a failure on a version that Nonet was never tested with counts only if a known-good job of
      * Nonet's survives the same disturbance.
      */
     public Trial withoutControl() {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A block or an attribute, with its place in a text in HCL. Positions are indexes in that text. */
+/** A block or an attribute of an HCL file, with its position in the text. Positions are indexes in that text. */
 public final class Statement {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*|\"[^\"\\n]*\"");
     private static final Pattern LABEL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"|([^\\s{\"/]++)");

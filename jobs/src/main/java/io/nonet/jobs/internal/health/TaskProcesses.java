@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks at the processes of tasks on their client's machine, whatever Nomad knows of them. */
+/** Looks at the processes of tasks on their client's machine. What it finds may differ from what Nomad believes. */
 public final class TaskProcesses {
     private static final String SCRIPT = Resources.text(TaskProcesses.class, "tasks.pl");
     private static final Duration LIMIT = Duration.ofSeconds(30);

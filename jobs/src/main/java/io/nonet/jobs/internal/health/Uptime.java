@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether the allocations of a job that look healthy have also stayed up. Thread-safe.
+ * Tells whether the allocations of a job that look healthy have also stayed up for long enough to count as healthy. Thread-safe.
  *
  * <p>As in a Nomad deployment, tasks must run and checks must pass for {@code min_healthy_time} without a break. That also holds where Nomad
  * has no deployment. Since that time may be shorter than the life of a crashing task, tasks must also run for {@link #SHORTEST_RUN}, and

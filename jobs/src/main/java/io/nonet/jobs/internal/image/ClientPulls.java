@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.image;
 
-/** Recognizes the failures that come from a Nomad client's pull of a Docker image. They are never blamed on the job. */
+/** The advice for a task that has failed because its Nomad client could not pull its Docker image. Such a failure is never blamed on the job. */
 public final class ClientPulls {
     /** What to do about it. */
     public static final String REMEDY =

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads a job's JSON, down to its groups. Besides the readers, only code that changes a job knows Nomad's names of fields. */
+/**
+ * Reads a job's JSON into a {@link JobModel}, down to its task groups. Besides the readers, only code that changes a job knows Nomad's
+ * names of fields.
+ */
 final class JobReader {
 
     private final JobSpec spec;

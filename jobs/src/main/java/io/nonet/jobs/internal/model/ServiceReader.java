@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Reads the services of one group, with their checks and proxies.
+ * Reads the services of one task group from a job's JSON, with their checks and Connect proxies.
  *
  * @param jobName for the names of services
  */

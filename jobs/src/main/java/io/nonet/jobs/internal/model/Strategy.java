@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A block {@code update} or {@code migrate}. Settings that the file leaves out are empty.
+ * The settings of a job's {@code update} or {@code migrate} block. Settings that the file leaves out are empty.
  *
  * @param isGiven whether the file has such a block
  * @param settings the names of all that are neither zero nor false, such as {@code auto_revert}

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a task, with its templates. */
+/** Reads one task of a job's JSON, with its templates, into a {@link TaskBlock}. */
 final class TaskReader {
     /** Functions of templates whose value is another each time. */
     private static final Pattern CHANGING = Pattern.compile(

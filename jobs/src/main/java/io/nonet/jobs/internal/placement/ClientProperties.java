@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The properties of clients that jobs ask for, as far as a topology tells them.
+ * The node attributes and metadata that a job's constraints can ask for, as far as they follow from a topology.
  *
  * <p>No configuration sets an attribute, or the id of a node. So a client's {@code meta} may have a key such as {@code attr.os.name}, and
  * jobs are changed to ask for that instead.

@@ -22,8 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a client checks when it starts a task, with the defaults of Nomad 1.6.3: {@code validate_hook.go} and {@code template.go} in {@code
- * client/allocrunner/taskrunner}, and {@code drivers/docker/driver.go}.
+ * Predicts whether a Nomad client with the user's configuration ({@code --like}) would refuse to start a task. It follows the checks and
+ * defaults of Nomad 1.6.3: {@code validate_hook.go} and {@code template.go} in {@code client/allocrunner/taskrunner}, and
+ * {@code drivers/docker/driver.go}.
  */
 final class TaskRules {
     private static final String DOCKER = "plugin.docker.config.";

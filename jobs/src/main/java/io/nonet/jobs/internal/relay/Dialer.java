@@ -5,7 +5,7 @@ import java.net.Socket;
 import java.time.Duration;
 import javax.net.SocketFactory;
 
-/** How clients on this computer connect to an instance. */
+/** Opens connections from the host to an instance of a service inside the cluster. */
 public interface Dialer {
     /**
      * A socket that is not connected yet.

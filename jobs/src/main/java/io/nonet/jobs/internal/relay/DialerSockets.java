@@ -5,7 +5,7 @@ import java.net.Socket;
 import java.time.Duration;
 import javax.net.SocketFactory;
 
-/** The sockets of a dialer for OkHttp, which asks only for those that are not connected yet. */
+/** A socket factory that lets OkHttp connect through a {@link Dialer}. OkHttp asks only for sockets that are not connected yet. */
 final class DialerSockets extends SocketFactory {
     private final Dialer dialer;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A language from which people render job files, with the signs of it in a line. The first that fits is the likeliest. */
+/** A template language from which people render job files, with the patterns by which a line shows it. The first that fits is the likeliest. */
 public enum TemplateLanguage {
     PACK(
             "a template of a Nomad pack",

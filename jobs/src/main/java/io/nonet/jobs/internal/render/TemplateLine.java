@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line of a template, with its place in the job. The template need not be valid HCL.
+ * One line of a template that renders a job file, with the block of the job that it is in. The template need not be valid HCL.
  *
  * @param block the type of the last block that was opened before it, such as {@code check}
  * @param isText whether it has no code, as in a comment or a heredoc

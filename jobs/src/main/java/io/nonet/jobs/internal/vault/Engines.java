@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Secrets engines of a Vault, and where a path leads in them. */
+/** The secrets engines that are mounted in a Vault, and the mapping from a path to the engine and secret that it names. */
 public final class Engines {
     /** This stands in place of a version, for an engine that is not of type key-value. */
     private static final int OTHER = -1;

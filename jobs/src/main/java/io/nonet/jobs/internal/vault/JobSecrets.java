@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** What the templates of a job read from Vault, compared with the secrets that were given. */
+/** Compares the secrets that a job's templates read from Vault with those that the user has given. */
 public final class JobSecrets {
     public final List<SecretRead> reads;
 

@@ -12,7 +12,7 @@ import io.nonet.trial.internal.run.TrialPlan;
 import java.util.Optional;
 
 /**
- * Where a trial runs, as far as that is known before its jobs are.
+ * Says whether {@code nonet try} uses a running cluster or launches its own, as far as that is known before its jobs are read.
  *
  * @param base the topology to launch, or that of the running cluster
  * @param running the name of that; empty if new ones are launched

@@ -27,8 +27,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Makes the report of a job from its dry run or its trial. All that keeps the job from passing becomes a finding, so that a job without an open
- * one has passed.
+ * Makes the report of one job from its dry run or its trial ({@code nonet try}). All that keeps the job from passing becomes a finding, so
+ * that a job without an open one has passed.
  *
  * @param firstStep that of the findings which are of no disturbance
  * @param notChecked what the result does not cover, besides what the trial says

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Collects the results of jobs. For those of a repository it prints a line as each has run. Thread-safe. */
+/** Collects the results of the jobs that {@code nonet try} has tested. For those of a repository it prints a line as each has run. Thread-safe. */
 public final class JobResults {
     private final JobList list;
     private final Optional<Repository> repository;

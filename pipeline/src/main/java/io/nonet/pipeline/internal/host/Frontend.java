@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The program that runs the pipeline: it shows trials, handles an interrupt, and runs the user's check. */
+/** The user interface of the pipeline behind {@code nonet try}. It shows progress, handles an interrupt, and runs the user's check. */
 public interface Frontend {
     /** Whether it shows each step, so that jobs must not run at the same time. */
     boolean isVerbose();

@@ -6,7 +6,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows how far a trial is. Thread-safe. */
+/** Shows the progress of a trial ({@code nonet try}) to the user. Thread-safe. */
 public interface TrialDisplay {
     /** Follows the steps of one more cluster, which takes these disturbances. */
     Lane follow(Timeline timeline, List<Disturbance> share);

@@ -41,7 +41,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Examines the job files of a repository, and renders those that are templates. */
+/** Examines the job files of a repository for {@code nonet init}, and renders those that are templates. */
 public final class Survey {
     /** All that a render command gets of the environment. Nobody has read the templates yet, and CI will not have the rest. */
     private static final Pattern PASSED_ON = Pattern.compile("PATH|HOME|USER|TMPDIR|LANG|LC_\\w+");

@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Finds few clusters on which jobs start, one after the other, as each would on its own. A job does not notice the host volumes, host
- * networks, drivers and Vault of the others, nor that its clients announce more. All that decides its placement stays as it is.
+ * Merges the topologies that single jobs need into a few, so that many jobs can be started on one cluster in turn, each as it would on its
+ * own. A job does not notice the host volumes, host networks, drivers and Vault of the others, nor that its clients announce more. All that
+ * decides its placement stays as it is.
  */
 final class CommonClusters {
     /** A client of a topology has no more volumes. */

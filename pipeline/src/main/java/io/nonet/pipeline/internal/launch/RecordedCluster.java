@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** One cluster of {@code nonet try}, with its run and its lines on the screen. */
+/** One cluster that {@code nonet try} uses, with its recorded run and its lines of progress on the screen. */
 final class RecordedCluster implements TrialCluster {
     private final ClusterRun run;
     private final boolean isNew;

@@ -6,7 +6,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
 import java.util.List;
 
-/** The jobs of one run of the pipeline. */
+/** The jobs that one {@code nonet try} tests: either files on the command line, or entries of {@code nonet.yaml}. */
 public sealed interface JobList permits LooseFiles, Repository {
     /** The paths of the jobs start in its folder. */
     Host host();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Job files that run together, read but not parsed yet.
+ * The job files that run together in one trial, after they were read from disk and before Nomad has parsed them.
  *
  * @param notChecked what their settings ask for, and their result will not cover
  */

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a commit, or the working tree, has done to files. All paths are absolute.
+ * The files that a Git commit, or the working tree, has changed. All paths are absolute.
  *
  * @param parent the revision before it
  * @param files all that it has added, edited or deleted

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The paths that one version of {@code nonet.yaml} names, whether they exist or not. */
+/** The job files and patterns that one version of {@code nonet.yaml} names, whether they exist or not. */
 record Listing(Set<Path> files, List<FilePattern> patterns, List<Exclusion> exclusions) {
     /** Empty if the text is wrong. */
     static Optional<Listing> of(String text, Path folder, List<Key> keys) {

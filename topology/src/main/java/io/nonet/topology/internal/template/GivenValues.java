@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The values that the user gives templates: for all machines, or for one kind. */
+/** The values that the user gives for the variables of their configuration templates, either for all machines or for one kind. */
 final class GivenValues {
     private static final Pattern ONE = Pattern.compile("(?s)(?:(\\w[\\w.-]*+):)?([\\w.-]++)=(.*)");
 

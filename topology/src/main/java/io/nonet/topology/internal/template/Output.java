@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Collects what a template prints, and for each line where it comes from. Not thread-safe. */
+/** Collects the text that a template prints while it is rendered, and for each line where it comes from. Not thread-safe. */
 final class Output {
     /** The template's lines, by their positions. */
     private final TreeMap<Integer, Line> sources = new TreeMap<>();

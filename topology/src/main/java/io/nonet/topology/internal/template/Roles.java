@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the roles of a playbook, and reads their variables. Not thread-safe. */
+/** Finds the roles of an Ansible playbook, and reads their variables. Not thread-safe. */
 final class Roles {
     /** The keys in the call of a role that are no parameters. */
     private static final List<String> KEYWORDS = List.of(

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** The variables of one template on one kind of machine. It limits the work, since a template may loop or refer to itself. Not thread-safe. */
+/**
+ * The variables that are visible while one template is rendered for one kind of machine. It limits the work, since a template may loop or
+ * refer to itself. Not thread-safe.
+ */
 final class Scope {
     private static final int MOST_STEPS = 200_000;
     private static final int DEEPEST = 60;

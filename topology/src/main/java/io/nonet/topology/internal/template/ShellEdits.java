@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells which files the commands of a shell may write. */
+/** Tells which files the commands of a shell script may write, without running them. */
 final class ShellEdits {
     private static final String START = "(?<![\\w./-])(?:/(?:usr/)?bin/)?";
     private static final Pattern REDIRECTION = Pattern.compile("(?<![-=<])>>?\\s*+([^\\s<>|;&]++)");

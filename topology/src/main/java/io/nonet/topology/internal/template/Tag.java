@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A piece of a template: text, an expression, or a statement.
+ * One token of a template: literal text, an expression, or a statement.
  *
  * @param code the text, or what follows the statement's first word
  * @param start its position in the template

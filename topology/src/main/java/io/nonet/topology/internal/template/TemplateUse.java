@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A call of {@code templatefile}, or a data source {@code template_file}.
+ * A place in a Terraform module that renders a template: a call of {@code templatefile}, or a data source {@code template_file}.
  *
  * @param module the folder of its file
  * @param roots the folders in which Terraform runs for that module

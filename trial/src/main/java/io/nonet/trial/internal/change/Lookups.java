@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks a service up at each client's Consul agent, as a task without a token does. Consul does not log why it fails a query of DNS, so this
- * explains what a task has met. No verdict depends on it.
+ * Looks a service up at each client's Consul agent during {@code nonet rehearse}, as a task without a token does. Consul does not log why
+ * it fails a query of DNS, so this explains what a task has met. No verdict depends on it.
  */
 public record Lookups(Cluster cluster, String service) {
     private static final int REPEATS = 30;

@@ -8,7 +8,10 @@ import io.nonet.topology.internal.AgentChange.Difference;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A changed setting that the servers read only for a new cluster. From then on it is part of their state, which only a command changes. */
+/**
+ * A changed setting that Nomad's or Consul's servers read only when a new cluster starts. {@code nonet rehearse} reports that it has no
+ * effect. From then on it is part of their state, which only a command changes.
+ */
 public record StoredSetting(Cluster cluster, Difference change) {
     private static final String SCHEDULER = "server.default_scheduler_config.";
 

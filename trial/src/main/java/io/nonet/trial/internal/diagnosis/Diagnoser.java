@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the {@link Diagnosis} of any results, also of those of a trial that still runs:
+ * Groups the findings of a trial ({@code nonet try}) into a {@link Diagnosis}, the list of a job's problems. It also works while the trial
+ * still runs:
  *
  * <pre>
  * results ─▶ {@link AdviceFilter} ─▶ {@link ResultParts}, {@link DataRisks} ─▶ occurrences ─▶ those that are alike ─▶ problems

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** Slows or cuts the calls of one group to one service, which Consul goes on listing, and watches that group and its callers. */
+/**
+ * Slows or cuts the calls of one task group to one service, while Consul goes on listing that service as healthy. It watches how that group
+ * and its own callers behave.
+ */
 final class BrokenDependency {
     /** The longest delay in each direction that Toxiproxy's effect allows. */
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(4);

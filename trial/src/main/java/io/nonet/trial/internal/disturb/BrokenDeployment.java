@@ -20,7 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Submits a version in which one group is broken, follows it until its outcome is certain, and brings the old version back.
+ * Submits a version of a job in which one task group is broken on purpose, follows the deployment until its outcome is certain, and brings
+ * the old version back.
  *
  * <p>Nomad's deadlines are minutes. If nothing can happen before one, Nonet fails the deployment, to which Nomad reacts as to the deadline.
  */

@@ -199,7 +199,7 @@ final class ChangeSteps {
                 .toList();
     }
 
-    /** It is a step of the runbook, and not hidden help. An agent that does not come back may leave nobody to ask. */
+    /** It is a step of the runbook, and not a hidden repair. An agent that does not come back may leave nobody to ask. */
     void makeEligible() {
         if (failure.isPresent()
                 || !Readiness.of(context.cluster).despiteDrains().problems().isEmpty()) {

@@ -115,7 +115,7 @@ public interface DisturbanceAction {
         return false;
     }
 
-    /** Whether a sound job survives it, and so can show that a failure is not the version's. Such a job has no dependency and no key. */
+    /** Whether a known-good job survives it, and so can show that a failure is not the version's. Such a job has no dependency and no key. */
     default boolean hasControl() {
         return true;
     }

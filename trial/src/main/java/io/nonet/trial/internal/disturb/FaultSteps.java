@@ -175,7 +175,7 @@ public final class FaultSteps {
         return "The cluster did not heal by itself: " + Phrases.some(unhealed) + ".";
     }
 
-    /** Puts off Nonet's help until the jobs' recovery is measured. */
+    /** Puts off Nonet's repairs until the jobs' recovery is measured. */
     void afterwards(Runnable deed) {
         repairs.add(deed);
     }

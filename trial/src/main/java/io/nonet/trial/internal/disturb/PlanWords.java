@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Puts Nomad's plan for a new version into words. */
+/** Describes Nomad's plan for a new version of a job in a sentence for the result. */
 final class PlanWords {
     private static final int MOST_CHANGES = 8;
 

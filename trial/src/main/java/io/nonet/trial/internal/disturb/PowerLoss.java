@@ -5,7 +5,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.Waits;
 import java.util.List;
 
-/** Follows the tasks of machines that lose their power and return. */
+/** Follows the tasks on machines that a disturbance powers off and on again. */
 final class PowerLoss {
     private PowerLoss() {}
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Single changes of a text in HCL. Each returns the whole new text.
+ * Makes single changes to the text of an HCL file, such as setting an attribute or adding a block. Each returns the whole new text.
  *
  * <p>New lines are written as {@code nomad fmt} writes them ({@code hclwrite/format.go} of HCL 2), and where it would not move their
  * neighbours. They get the line ends and the indentation of those.

@@ -2,7 +2,10 @@ package io.nonet.trial.internal.facts;
 
 import io.nonet.jobs.internal.model.Origin;
 
-/** Facts about a block of a job file. A finding gets its line, unless it names another. */
+/**
+ * Facts that are about one block of a job file. A finding that a rule derives from them gets that block's line, unless it names another. A
+ * finding gets its line, unless it names another.
+ */
 public interface Located {
     Origin origin();
 }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The signal with which Nomad told a task to stop.
+ * The moment and the signal with which Nomad told a task to stop.
  *
  * @param nanos on the timeline
  * @param toStop how long the task had from then on; zero if it did not end in that time

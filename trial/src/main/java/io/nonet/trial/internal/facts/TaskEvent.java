@@ -9,7 +9,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.time.Instant;
 
 /**
- * An event of a task.
+ * An event that Nomad has recorded for a task, with its allocation, and whether Nonet has brought it about.
  *
  * @param wasAsked whether Nomad or Nonet had just told the task to end
  */

@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** How a job fares with a change, compared with how it fared without. Of several results, the one that is listed first here counts. */
+/**
+ * Says whether a job does better or worse with a change that {@code nonet try --fix} has made. Of several results, the one that is listed
+ * first here counts.
+ */
 enum Improvement {
     /** It fails where it did not, or fails in a graver way. */
     WORSE,

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The job files of a trial with changes. The copies are only in memory, and read other files from the folders of their originals.
+ * Copies of the job files with the changes that {@code nonet try --fix} is trying. The copies are only in memory, and read other files from
+ * the folders of their originals.
  *
  * @param jobs what Nomad has made of the files
  * @param refusals why files must stay as they are, by their numbers

@@ -15,7 +15,7 @@ import io.nonet.trial.internal.run.TrialRun;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs one trial after another on a ready cluster, which may have other jobs. */
+/** Runs the trials of {@code --fix} one after another on a cluster that is already running, and that may have other jobs. */
 public record SameCluster(Cluster cluster) {
     /** Returns once its jobs are gone, since the next trial must find room and start anew. */
     public TrialOutcome run(TrialRequest request) {

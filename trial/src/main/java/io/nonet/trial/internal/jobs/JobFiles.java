@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Prepares several job files to run together. */
+/** Prepares several job files, so that they can run together on one cluster. */
 final class JobFiles {
     private JobFiles() {}
 

@@ -213,7 +213,7 @@ public final class TrialJob {
         return health;
     }
 
-    /** Whether a wait for its start is of no use after a setback has lasted for so long. */
+    /** Whether a wait for its start is of no use after a blocker has lasted for so long. */
     public boolean isEndedBy(StartBlocker setback, Duration lasted) {
         return setback.endsWait(lasted, startLimit.isZero() ? StartBlocker.Limit.USUAL : StartBlocker.Limit.OF_FILE);
     }

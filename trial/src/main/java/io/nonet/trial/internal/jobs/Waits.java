@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** The waits of a trial. Each records what it waits for and for how long, and now and then what is still missing. */
+/** Runs the waits of a trial ({@code nonet try}). Each records what it waits for and for how long, and now and then what is still missing. */
 public record Waits(Timeline timeline) {
     /** Time for images, slow starts, and the delays of restart and reschedule, by default 15 s and 30 s. */
     public static final Duration RECOVERY = Duration.ofMinutes(2);

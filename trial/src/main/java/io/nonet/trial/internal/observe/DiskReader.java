@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Looks at the files of an allocation on its client. */
+/** Lists the files that an allocation has written on its Nomad client, so that lost data can be detected. */
 final class DiskReader {
     private static final Pattern PATH = Pattern.compile("(?<![\\w.:/}$)-])(?:/[\\w.-]+)+(?![\\w.$-])");
 

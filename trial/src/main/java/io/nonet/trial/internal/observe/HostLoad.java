@@ -13,7 +13,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells whether the host is too busy to judge a job on. It goes by the response times of a baseline that is known to work. Not thread-safe. */
+/**
+ * Tells whether the host is too busy to judge a job on, by timing a small, fixed amount of work again and again. It goes by the response
+ * times of a baseline that is known to work. Not thread-safe.
+ */
 final class HostLoad {
     /** As much as the relay's control does. */
     private static final Duration WORK = Duration.ofMillis(20);

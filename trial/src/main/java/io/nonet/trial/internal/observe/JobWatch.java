@@ -30,7 +30,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Watches the jobs during a disturbance: their health by Nomad and Consul, and their copies by the processes on the clients. */
+/**
+ * Watches the jobs while a disturbance, such as a drain, runs. It reads their health from Nomad and Consul, and counts their running copies
+ * by the processes on the clients.
+ */
 public final class JobWatch implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(300);
     /** A look at the processes costs a command on each client. */

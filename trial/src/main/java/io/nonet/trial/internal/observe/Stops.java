@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Finds the files that a program writes only when it is told to stop. They show that it has kept something in its memory. */
+/** Finds the files that a task writes only when it is told to stop. They show that it has kept something in its memory. */
 final class Stops {
     private final Cluster cluster;
     private final TrialJobs jobs;

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.round;
 import java.util.List;
 import java.util.Optional;
 
-/** The runs of the user's check during a disturbance, and after it. It has run at least once after it. */
+/** Records the runs of the user's own check ({@code --check}) during a disturbance, and after it. It has run at least once after it. */
 public record CheckRecord(List<Run> during, List<Run> after) {
     public CheckRecord {
         during = List.copyOf(during);

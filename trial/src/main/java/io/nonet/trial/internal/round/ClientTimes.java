@@ -3,7 +3,7 @@ package io.nonet.trial.internal.round;
 import java.time.Duration;
 
 /**
- * The settings of a group's clients that a verdict or an advice depends on.
+ * The timers of a task group's Nomad clients that a verdict or a suggested change depends on.
  *
  * @param heartbeatInterval the longest time between two of their heartbeats
  */

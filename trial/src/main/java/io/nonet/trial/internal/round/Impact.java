@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a disturbance does to jobs, and so what may fail during it. */
+/** Describes what a disturbance, such as a drain or a power cut, does to jobs, and so which failures are acceptable during it. */
 public record Impact(Kind kind, @JsonProperty("traits") Set<DisturbanceEffect> effects) {
     public Impact {
         effects = Collections.unmodifiableSet(new TreeSet<>(effects));

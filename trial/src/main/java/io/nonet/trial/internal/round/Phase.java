@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.round;
 
 /**
- * A part of a rollout. It lasts until the next one begins.
+ * One phase of the rollout of a new job version, to which failed requests can be attributed. It lasts until the next one begins.
  *
  * @param words such as {@code while the canaries ran}
  * @param begin on the timeline

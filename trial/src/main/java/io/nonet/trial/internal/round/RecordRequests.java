@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The user's requests that write a numbered record to a service, and read it.
+ * The HTTP requests, given by the user, that write a numbered test record to a service and read it back. They let Nonet detect lost data.
  *
  * @param write has {@link #NUMBER}, unless its answer names the record
  * @param read has the number, or a part of that answer. With neither it lists all records

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.round;
 
 /**
- * A time in which the host or the cluster did not work as it should, without any disturbance being the cause.
+ * A period of unplanned trouble, in which the host or the cluster did not work as it should although no disturbance was the cause.
  *
  * @param words what was seen
  * @param from on the timeline

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Explains what has gone wrong on a cluster through no fault of the jobs. */
+/** Explains the errors of a trial that are the cluster's fault and not the jobs', and which make the result inconclusive. */
 final class ClusterErrors {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterErrors.class);
 

@@ -47,7 +47,7 @@ final class ClusterTrial {
     /**
      * Starts the cluster.
      *
-     * @param mayPutOff whether a round that the host may have spoilt is left on the agenda, to be repeated without other clusters
+     * @param mayPutOff whether a round that the host may have spoilt is left in the queue, to be repeated without other clusters
      * @param recorder records a result, and returns it without secrets
      */
     ClusterTrial(
@@ -81,7 +81,7 @@ final class ClusterTrial {
     }
 
     /**
-     * Runs disturbances of the agenda, which other clusters share.
+     * Runs disturbances from the queue, which other clusters share.
      *
      * @param parser gives the jobs, which it may have read before
      * @return why it ended early; empty if it did not

@@ -10,7 +10,7 @@ import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 
 /**
- * The verdict of a trial that only starts its jobs, or could not go on, and why.
+ * The verdict and its reason, for a trial that only starts its jobs or that could not go on to its disturbances.
  *
  * @param type what it is as a finding, unless it has passed
  * @param problems those that have ended it, such as those of a failed start; without secrets

@@ -33,7 +33,7 @@ import java.util.function.BinaryOperator;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the jobs while it watches the host. If they do not start, it finds out why, and whether the host may be to blame. */
+/** Starts the jobs of a trial while it watches the load of the host. If they do not start, it finds out why, and whether the host may be to blame. */
 final class JobStart implements AutoCloseable {
     /** Most jobs are healthy by now, and need no control. */
     private static final Duration SLOW = Duration.ofSeconds(20);

@@ -7,7 +7,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Pairs jobs with their old versions. */
+/** Pairs each job with its old version, for a trial that tests the release from one to the other. */
 public final class OldVersions {
     private OldVersions() {}
 

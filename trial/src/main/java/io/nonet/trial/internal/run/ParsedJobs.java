@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What Nomad has made of the files of a request, in their order.
+ * The job files of a {@link TrialRequest} as Nomad has parsed them, in their order.
  *
  * @param old the old versions of some of them
  */

@@ -75,7 +75,7 @@ final class Results {
         Stream.of(found, notes, substitutes.gaps())
                 .flatMap(List::stream)
                 .filter(one -> FindingType.gravityOf(one) == Gravity.GAP)
-                // Jobs are measured before the cluster gets any help.
+                // Jobs are measured before the cluster gets any repair.
                 .filter(gap -> !FindingType.NEEDED_HELP.matches(gap))
                 .filter(gap -> !Findings.isGapOfData(gap) || found.stream().noneMatch(other -> isLossIn(gap, other)))
                 .forEach(gap -> gaps.putIfAbsent(

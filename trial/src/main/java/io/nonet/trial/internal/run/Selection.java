@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The disturbances that a user asks for.
+ * The disturbances, such as a drain or a killed task, that the user has asked a trial to run.
  *
  * @param all in the order in which they run; none if the jobs are only started
  * @param named those that must run. The others were chosen by default or by {@code all}, which mean those that apply

@@ -25,7 +25,10 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Divides disturbances among clusters, so that all end at about the same time. Its times are estimates, on which no verdict depends. */
+/**
+ * Divides the disturbances of a trial among several clusters, so that all end at about the same time. Its times are estimates, on which no
+ * verdict depends.
+ */
 public final class Shares {
     public static final int MOST_CLUSTERS = 8;
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A cluster that runs a part of a trial, and is told how that goes. One thread calls it. */
+/** One of the clusters on which a trial ({@code nonet try}) runs, with callbacks for its progress. One thread calls it. */
 public interface TrialCluster {
     /** One that is ready, and takes any disturbance. */
     static TrialCluster of(Cluster cluster) {

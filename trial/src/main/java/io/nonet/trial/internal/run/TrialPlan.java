@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Says of each disturbance that was asked for whether it runs, or why it is skipped. */
+/** Says for each requested disturbance, such as a drain, whether a trial runs it, or why it is skipped. */
 public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
     public TrialPlan {
         runs = List.copyOf(runs);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Explains the tasks that have ended by themselves, or that Nomad could not run. */
+/** Explains a failed start by the tasks that have ended by themselves, or that Nomad could not run. */
 final class FailedTasks {
     private static final Pattern FAILED_CALL = Pattern.compile(
             "(?i)connect|\\bECONN|dial |resolve|lookup|\\bENOTFOUND|EAI_AGAIN|unreachable"

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One reason why an instance is not healthy.
+ * One reason why an allocation does not become healthy, with how certain it is and what to do about it.
  *
  * @param task whose log tells more
  * @param origin the block to look at

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.start;
 import java.util.List;
 
 /**
- * The live processes of a task.
+ * The live processes of a task, and the sockets on which they listen.
  *
  * @param isWorking whether one of their threads runs, or waits for the processor or the disk
  * @param sockets those on which they listen

@@ -16,7 +16,10 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** Finds values in command lines and in files of settings. Each method accepts any text, and skips what it does not understand. */
+/**
+ * Finds values, such as passwords and ports, in the command lines and configuration files of a job's database. Each method accepts any
+ * text, and skips what it does not understand.
+ */
 final class Words {
     private static final Pattern INTERPOLATION = Pattern.compile("\\$\\{([\\w.-]+)}");
     private static final Pattern ASSIGNMENT =

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Compares the ports that the services of a group use with those that its containers get, and that their images expose. */
+/**
+ * Predicts port mistakes from a job file. It compares the ports that a group's services use with those that its containers get, and that
+ * their images expose.
+ */
 record PortSuspicions(GroupBlock group, Function<TaskBlock, Optional<ImageConfig>> images) {
 
     List<Finding> all() {

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
 /**
- * The member of a replicated store that takes the writes.
+ * The allocation and task of a job's replicated database that currently takes the writes.
  *
  * @param allocation its id
  * @param task that runs the server

@@ -37,8 +37,8 @@ import nonet.internal.okhttp3.RequestBody;
 import nonet.internal.okhttp3.Response;
 
 /**
- * Sends a call to one instance after the other, each on a new connection, and never repeats one. It accepts any certificate: those of a job
- * are for the names of its real cluster. Safe for use by several threads.
+ * Sends a test request to one instance of a service after the other, each on a new connection, and never repeats one. It accepts any
+ * certificate: those of a job are for the names of its real cluster. Safe for use by several threads.
  */
 final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector {
 

@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the databases and brokers among the services, and logs in to them. It writes only to a port that a server of the trial's own
- * jobs listens on itself.
+ * Finds the databases and brokers among the jobs' services, and logs in to them, so that Nonet can write test records and detect lost data.
+ * It writes only to a port that a server of the trial's own jobs listens on itself.
  */
 final class Stores implements AutoCloseable {
     /** A server may take connections long before it takes logins. */

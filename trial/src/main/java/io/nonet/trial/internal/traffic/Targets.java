@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds the healthy instances of the jobs' services, as a client does. */
+/** Finds the addresses of the healthy instances of the jobs' services, to which the test requests go. */
 final class Targets {
     private final Cluster cluster;
     private final TrialJobs jobs;

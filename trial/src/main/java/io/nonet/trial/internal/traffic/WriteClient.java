@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Writes the records of a {@link Ledger}, each on a new connection. Where all instances take writes, it asks one after the other. Else it
- * stays with the one that does, and looks for another when that fails. Safe for use by several threads.
+ * Writes the numbered test records of a {@link Ledger} to a job's database, each on a new connection. Where all instances take writes, it
+ * asks one after the other. Else it stays with the one that does, and looks for another when that fails. Safe for use by several threads.
  */
 final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector {
     final Ledger ledger;

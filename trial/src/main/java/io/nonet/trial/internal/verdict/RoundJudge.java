@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the verdict on the jobs of a round. It depends on nothing but the {@link RoundRecord}:
+ * Gives the verdict on the jobs after one round, which is one run of a disturbance such as a drain. It depends on nothing but the
+ * {@link RoundRecord}:
  *
  * <pre>
  * record ─▶ facts ─▶ {@link Rules} ─▶ report ─▶ result
