@@ -191,10 +191,10 @@ final class JobWait {
     /** Returns its reason, once it has lasted for long enough. */
     private Optional<String> lasting(Optional<SchedulerStall> found) {
         Timeline timeline = job.cluster().timeline();
-        since.keySet().retainAll(found.map(SchedulerStall::setback).stream().toList());
-        return found.filter(one -> one.setback()
+        since.keySet().retainAll(found.map(SchedulerStall::blocker).stream().toList());
+        return found.filter(one -> one.blocker()
                         .endsWait(
-                                timeline.since(since.computeIfAbsent(one.setback(), any -> timeline.nanos())), limitBy))
+                                timeline.since(since.computeIfAbsent(one.blocker(), any -> timeline.nanos())), limitBy))
                 .map(SchedulerStall::reason);
     }
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Detects that Nomad's scheduler is doing nothing about the allocations that a job lacks, so that a wait can give up. In doubt it reports
  * nothing.
  */
-record SchedulerStall(StartBlocker setback, String reason) {
+record SchedulerStall(StartBlocker blocker, String reason) {
     /** A client finds these some time after its start, and again every 15 to 30 s. */
     private static final Pattern FINGERPRINTED = Pattern.compile("missing drivers|attr\\.(consul|vault|driver)|CSI");
 

@@ -159,7 +159,7 @@ public final class StartWatch {
 
     private void requireAlive(List<StoppedTask> stopped, Limit limit, Predicate<StoppedTask> counts) {
         List<StoppedTask> givenUp = stopped.stream()
-                .filter(task -> task.setback()
+                .filter(task -> task.blocker()
                         .filter(found -> found.endsWait(Duration.ZERO, limit))
                         .isPresent())
                 .filter(task -> counts.test(task) && !hasTemplateData(task.cause()))
@@ -261,9 +261,9 @@ public final class StartWatch {
                 boolean cannotStart = state.state().equals("pending")
                         && cause(state).filter(StartWatch::isCause).isPresent();
                 if (state.failed() || cannotStart) {
-                    Optional<StartBlocker> setback =
-                            setback(version.model(), state, ends(sameName, name), newest.taskGroup());
-                    cause(state).ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, setback)));
+                    Optional<StartBlocker> blocker =
+                            blocker(version.model(), state, ends(sameName, name), newest.taskGroup());
+                    cause(state).ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, blocker)));
                 }
             });
         }
@@ -285,7 +285,7 @@ public final class StartWatch {
                 .sum();
     }
 
-    private static Optional<StartBlocker> setback(JobModel model, TaskState state, long ends, String group) {
+    private static Optional<StartBlocker> blocker(JobModel model, TaskState state, long ends, String group) {
         // A missing program is missing on every client.
         if (mentions(state, "unrecoverable")) {
             return state.failed() ? Optional.of(StartBlocker.FINAL) : Optional.empty();
@@ -331,7 +331,7 @@ public final class StartWatch {
      * @param cause the event that says why
      * @param blocker empty if Nomad will soon start it again
      */
-    record StoppedTask(Allocation allocation, String name, Event cause, Optional<StartBlocker> setback) {
+    record StoppedTask(Allocation allocation, String name, Event cause, Optional<StartBlocker> blocker) {
         /** When Nomad restarts the task; empty if it does not. */
         String restart() {
             return Optional.ofNullable(allocation.taskStates().get(name))

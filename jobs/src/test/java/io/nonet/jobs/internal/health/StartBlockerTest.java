@@ -12,14 +12,14 @@ class StartBlockerTest {
     @Test
     void onlyWhatWaitingCannotHelpOverrulesTheCallersLimit() {
         assertThat(StartBlocker.values())
-                .filteredOn(setback -> setback.endsWait(LONG, Limit.OF_CALLER))
+                .filteredOn(blocker -> blocker.endsWait(LONG, Limit.OF_CALLER))
                 .containsExactly(StartBlocker.FINAL, StartBlocker.NO_PLAN);
     }
 
     @Test
     void aDeadlineInTheFileExcusesOnlyWhatASlowStartLooksLike() {
         assertThat(StartBlocker.values())
-                .filteredOn(setback -> !setback.endsWait(LONG, Limit.OF_FILE))
+                .filteredOn(blocker -> !blocker.endsWait(LONG, Limit.OF_FILE))
                 .containsExactly(StartBlocker.LIKELY_MISMATCH, StartBlocker.SAME_ERROR);
     }
 

@@ -42,7 +42,7 @@ final class BrokenDeployment {
     private final TrialJob job;
     private final Group group;
     private final Defect defect;
-    private final DefectInjection breakage;
+    private final DefectInjection injection;
     private final JobSpec good;
     private final Set<String> old;
     private final Canaries canaries;
@@ -60,13 +60,13 @@ final class BrokenDeployment {
         this.job = context.jobs.of(group);
         this.group = group;
         this.defect = defect;
-        this.breakage = new DefectInjection(context, job, group, defect);
+        this.injection = new DefectInjection(context, job, group, defect);
         this.good = JobUpdate.asItRuns(job);
         this.old = job.running.running().stream()
                 .filter(group::has)
                 .map(Allocation::id)
                 .collect(Collectors.toSet());
-        JobSpec broken = breakage.applyTo(good);
+        JobSpec broken = injection.applyTo(good);
         this.canaries = new Canaries(context, job);
         this.begin = now();
         context.notes.begins(job, new Phase("while the broken version was out", begin));
@@ -91,7 +91,7 @@ final class BrokenDeployment {
         context.notes.begins(job, new Phase("on the way back", now()));
         if (state == State.WITHOUT_ROOM) {
             update.lackOfRoom().ifPresent(words -> context.notes.waitedInVain(job, new UnfinishedUpdate(words, false)));
-        } else if (open.isPresent() || !breakage.hasShown()) {
+        } else if (open.isPresent() || !injection.hasShown()) {
             context.notes.notShown(
                     job, "the defect of " + defect.version() + " did not show in " + group + ": " + progress());
         } else {
@@ -115,7 +115,7 @@ final class BrokenDeployment {
                 .filter(one -> old.contains(one.id()) && !one.desiredStatus().equals("run"))
                 .toList();
         boolean isAtRest = stopped.stream().allMatch(Allocation::isEnded);
-        broken.forEach(breakage::look);
+        broken.forEach(injection::look);
         deployment.ifPresent(canaries::seesPromotion);
         deployment.ifPresent(update::promoteIfDue);
         // Nomad's way back stops no old instance, but takes it over.
@@ -128,18 +128,18 @@ final class BrokenDeployment {
         if (status.equals("failed")) {
             state = State.GIVEN_UP;
         } else if (isRolledOut) {
-            state = isAtRest && breakage.hasShown() ? State.ACCEPTED : State.OPEN;
+            state = isAtRest && injection.hasShown() ? State.ACCEPTED : State.OPEN;
         } else if (broken.isEmpty()) {
             state = update.lackOfRoom().isPresent() ? State.WITHOUT_ROOM : State.OPEN;
         } else {
-            state = deployment.isPresent() && isAtRest && breakage.stops(broken) ? State.BLOCKED : State.OPEN;
+            state = deployment.isPresent() && isAtRest && injection.stops(broken) ? State.BLOCKED : State.OPEN;
         }
         return state;
     }
 
     private String progress() {
         return "Nomad has stopped " + lost + " of " + old.size() + " old instances"
-                + (breakage.hasShown() ? "" : ", and no new one has shown the defect");
+                + (injection.hasShown() ? "" : ", and no new one has shown the defect");
     }
 
     /** Ends a deployment that still runs. */

@@ -133,9 +133,9 @@ final class JobUpdate {
     }
 
     /** Words once an instance of this version has failed, or will not get healthy. */
-    Optional<String> whyNeverHealthy(StartBlockerWatch outlook) {
+    Optional<String> whyNeverHealthy(StartBlockerWatch blockerWatch) {
         List<AllocationHealth> health = job.running.health();
-        return outlook.whyHopeless(health).or(() -> health.stream()
+        return blockerWatch.whyHopeless(health).or(() -> health.stream()
                 .map(AllocationHealth::allocation)
                 .filter(one -> runs(one) && one.desiredStatus().equals("run") && one.isEnded())
                 .map(one -> Phrases.name(one) + " has failed")

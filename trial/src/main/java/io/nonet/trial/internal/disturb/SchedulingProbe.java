@@ -62,10 +62,10 @@ record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
                                 .replaceAll("(rpc error: )*\\d+ errors? occurred:\\s*\\*\\s*", "")
                                 .strip());
             }
-            StartBlockerWatch outlook = new StartBlockerWatch(
+            StartBlockerWatch blockerWatch = new StartBlockerWatch(
                     job, update::runs, Collections.max(List.of(update.limitOfOne(), job.startLimit)));
-            Optional<String> problem =
-                    update.awaitEnd(update.limitOfOne().plus(job.startLimit), () -> update.whyNeverHealthy(outlook));
+            Optional<String> problem = update.awaitEnd(
+                    update.limitOfOne().plus(job.startLimit), () -> update.whyNeverHealthy(blockerWatch));
             if (problem.isPresent()) {
                 String why = job.running.allocations().stream()
                         .filter(update::runs)
@@ -74,7 +74,7 @@ record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
                         .map("\n"::concat)
                         .orElse("");
                 return Optional.of(
-                        "Job " + job.id() + " cannot start again. " + problem.get() + why + outlook.lastAnswers());
+                        "Job " + job.id() + " cannot start again. " + problem.get() + why + blockerWatch.lastAnswers());
             }
         }
         return run(all.stream().filter(job -> job.model().isBatch()).toList());

@@ -65,13 +65,13 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturbance
                 isRelease ? release(context, job) : JobUpdate.submit(context, job, job.spec(), "the old version");
         Duration each = Collections.max(List.of(update.limitOfOne(), job.startLimit));
         context.notes.tookEffect("Nomad rolled out the " + which + " version of job " + job.id());
-        StartBlockerWatch outlook = new StartBlockerWatch(job, update::runs, each);
+        StartBlockerWatch blockerWatch = new StartBlockerWatch(job, update::runs, each);
         Optional<String> problem = update.awaitEnd(each.plus(Polling.SOON), () -> {
             if (update.deployment().filter(canaries::seesPromotion).isPresent()) {
                 context.notes.begins(job, new Phase("while the canaries ran", begin));
                 begin(context, job, "after their promotion");
             }
-            return update.whyNeverHealthy(outlook)
+            return update.whyNeverHealthy(blockerWatch)
                     .map(words -> "The " + which + " version does not get healthy: " + words);
         });
         update.deployment().ifPresent(canaries::count);
@@ -84,7 +84,8 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturbance
         problem.ifPresentOrElse(
                 words -> {
                     context.notes.waitedInVain(
-                            job, new UnfinishedUpdate(words + whatFollows(job, update) + outlook.lastAnswers(), false));
+                            job,
+                            new UnfinishedUpdate(words + whatFollows(job, update) + blockerWatch.lastAnswers(), false));
                     context.notes.givesUp();
                 },
                 () -> begin(context, job, "when all instances had the " + which + " version"));

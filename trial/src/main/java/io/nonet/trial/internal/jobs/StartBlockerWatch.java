@@ -126,19 +126,19 @@ public final class StartBlockerWatch {
     }
 
     /** @param reason follows the allocation's name */
-    private record Found(StartBlocker setback, Duration lasted, String reason) {}
+    private record Found(StartBlocker blocker, Duration lasted, String reason) {}
 
     private Optional<String> reason(Watched own, Allocation allocation) {
         Duration time = timeline.since(own.since);
-        return setbacks(own, allocation, time).stream()
-                .filter(found -> job.isEndedBy(found.setback(), found.lasted()))
+        return blockers(own, allocation, time).stream()
+                .filter(found -> job.isEndedBy(found.blocker(), found.lasted()))
                 .map(Found::reason)
                 .findFirst()
                 .or(() -> Optional.of("is not healthy after " + Phrases.time(time))
                         .filter(any -> time.compareTo(limit) > 0));
     }
 
-    private List<Found> setbacks(Watched own, Allocation allocation, Duration time) {
+    private List<Found> blockers(Watched own, Allocation allocation, Duration time) {
         List<Found> found = new ArrayList<>();
         Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
         // One with a failed task is about to end, and Nomad may replace it.

@@ -214,8 +214,8 @@ public final class TrialJob {
     }
 
     /** Whether a wait for its start is of no use after a blocker has lasted for so long. */
-    public boolean isEndedBy(StartBlocker setback, Duration lasted) {
-        return setback.endsWait(lasted, startLimit.isZero() ? StartBlocker.Limit.USUAL : StartBlocker.Limit.OF_FILE);
+    public boolean isEndedBy(StartBlocker blocker, Duration lasted) {
+        return blocker.endsWait(lasted, startLimit.isZero() ? StartBlocker.Limit.USUAL : StartBlocker.Limit.OF_FILE);
     }
 
     /** What its instances that look healthy have yet to prove; empty if they have stayed up. */

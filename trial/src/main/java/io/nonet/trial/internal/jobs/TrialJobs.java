@@ -430,7 +430,7 @@ public final class TrialJobs {
 
     private Optional<String> awaitStart(TrialJob job, StartWatch watch, StartObserver observer) {
         Duration limit = Collections.max(List.of(Waits.RECOVERY, job.startLimit));
-        StartBlockerWatch outlook = new StartBlockerWatch(
+        StartBlockerWatch blockerWatch = new StartBlockerWatch(
                 job, any -> true, limit.plusSeconds(job.count()).plus(Polling.SOON));
         try {
             // A task that ends at once may count as healthy for a moment.
@@ -443,14 +443,14 @@ public final class TrialJobs {
                                     job.file + ": Nomad cannot place " + group + " beside the other jobs: " + reason);
                         });
                         List<AllocationHealth> health = job.health();
-                        outlook.whyHopeless(health).ifPresent(words -> {
+                        blockerWatch.whyHopeless(health).ifPresent(words -> {
                             throw new GivenUp(words);
                         });
                         return job.shortcomings(health, any -> true, Map.of());
                     })
-                    .map(missing -> missing + outlook.lastAnswers());
+                    .map(missing -> missing + blockerWatch.lastAnswers());
         } catch (TaskEndedException | GivenUp e) {
-            return Optional.of(Story.reason(e) + outlook.lastAnswers());
+            return Optional.of(Story.reason(e) + blockerWatch.lastAnswers());
         }
     }
 

@@ -97,9 +97,9 @@ public final class StartingGroups {
                 group.facts.ifPresent(facts -> stuck.add(new Stuck(
                         group.job,
                         facts,
-                        facts.setback(groups.size() > 1)
-                                .filter(setback -> group.job.isEndedBy(
-                                        setback, Duration.ofNanos(group.examined - group.unchangedSince)))
+                        facts.blocker(groups.size() > 1)
+                                .filter(blocker -> group.job.isEndedBy(
+                                        blocker, Duration.ofNanos(group.examined - group.unchangedSince)))
                                 .isPresent(),
                         !facts.isOnlyWaiting() || group.examined - group.began > SLOW.toNanos())));
             }

@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 final class ClusterTrial {
 
     private final TrialRequest request;
-    private final DisturbanceQueue agenda;
+    private final DisturbanceQueue queue;
     private final TrialCluster place;
     private final Cluster cluster;
     private final ResultLog log;
@@ -52,18 +52,18 @@ final class ClusterTrial {
      */
     ClusterTrial(
             TrialRequest request,
-            DisturbanceQueue agenda,
+            DisturbanceQueue queue,
             TrialCluster place,
             boolean mayPutOff,
             UnaryOperator<JobTried> recorder) {
         this.request = request;
-        this.agenda = agenda;
+        this.queue = queue;
         this.place = place;
         this.cluster = place.start();
         this.log = new ResultLog(
-                request, agenda, place, cluster.topology(), () -> RefusedCalls.read(cluster), mayPutOff, recorder);
+                request, queue, place, cluster.topology(), () -> RefusedCalls.read(cluster), mayPutOff, recorder);
         this.errors = new ClusterErrors(cluster);
-        this.load = new JobsUnderLoad(request, agenda, place, cluster, log, errors);
+        this.load = new JobsUnderLoad(request, queue, place, cluster, log, errors);
     }
 
     Substitutes substitutes() {
@@ -114,7 +114,7 @@ final class ClusterTrial {
             rehearsal.ifPresent(Rehearsal::rememberState);
             place.hasImages();
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
-            specs(read).forEach(agenda.differences::addJob);
+            specs(read).forEach(queue.differences::addJob);
             // Nothing of a batch job runs between the rounds.
             List<Group> asked = jobs.areBatchJobs() && !request.onlyStarts() ? List.of() : jobs.groups();
             List<ServiceProbe> probes = ServiceProbe.choose(asked, request.service(), request.requests());
@@ -124,7 +124,7 @@ final class ClusterTrial {
             new FileChoice(jobs.groups(), cluster.topology())
                     .leftOutBy(request.selection().all())
                     .forEach((one, words) ->
-                            agenda.notChosen(one, cluster.timeline().redaction().apply(words)));
+                            queue.notChosen(one, cluster.timeline().redaction().apply(words)));
             Selection own = request.selection().only(place::takes);
             TrialPlan plan = specs(old).equals(specs(read))
                     ? TrialPlan.ofUnchanged(own, cluster.topology(), jobs.groups())
@@ -132,10 +132,8 @@ final class ClusterTrial {
             plan.lacks()
                     .ifPresent(lacks -> Notes.notCovered(
                             cluster.timeline(), "Left out, since the cluster has too few nodes: " + lacks + "."));
-            plan.skips().stream()
-                    .filter(skip -> agenda.take(skip.disturbance()))
-                    .forEach(skip -> log.skip(jobs, skip));
-            if (!agenda.has(place::takes) && !request.onlyStarts()) {
+            plan.skips().stream().filter(skip -> queue.take(skip.disturbance())).forEach(skip -> log.skip(jobs, skip));
+            if (!queue.has(place::takes) && !request.onlyStarts()) {
                 return Optional.empty();
             }
             errors.missingServices.addAll(jobs.missingServices(jobs.groups()));
@@ -143,13 +141,13 @@ final class ClusterTrial {
             Optional<Ending> ending;
             RepeatedWork changes = new NomadChanges(cluster).watch();
             try {
-                if (agenda.has(one -> place.takes(one) && Selection.OF_RELEASE.contains(one))) {
-                    TrialJobs released = new ReleaseTrial(cluster, agenda, load).run(old, jobs, probes);
-                    if (agenda.has(place::takes)) {
+                if (queue.has(one -> place.takes(one) && Selection.OF_RELEASE.contains(one))) {
+                    TrialJobs released = new ReleaseTrial(cluster, queue, load).run(old, jobs, probes);
+                    if (queue.has(place::takes)) {
                         released.remove();
                     }
                 }
-                ending = agenda.has(place::takes) || request.onlyStarts()
+                ending = queue.has(place::takes) || request.onlyStarts()
                         ? load.run(jobs, probes, this::play)
                         : Optional.empty();
                 ending.filter(end -> end.verdict() == Verdict.FAILED)
@@ -169,7 +167,7 @@ final class ClusterTrial {
     }
 
     private void play(Rounds rounds) {
-        rehearsal.ifPresentOrElse(own -> rounds.rehearse(agenda, own), () -> rounds.run(agenda));
+        rehearsal.ifPresentOrElse(own -> rounds.rehearse(queue, own), () -> rounds.run(queue));
     }
 
     private static List<JobSpec> specs(List<AdaptedJob> jobs) {
@@ -192,7 +190,7 @@ final class ClusterTrial {
             Notes.notCovered(
                     cluster.timeline(), name + " is left out: its job ends by itself. Try it without the others.");
             if (!request.foundInFolder().contains(name)) {
-                agenda.notDone(
+                queue.notDone(
                         FindingType.INCONCLUSIVE,
                         name + " was not tried, since its job ends by itself. Leave it out, or name its folder.");
             }

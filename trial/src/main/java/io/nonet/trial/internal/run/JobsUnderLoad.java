@@ -36,7 +36,7 @@ final class JobsUnderLoad {
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
 
     private final TrialRequest request;
-    private final DisturbanceQueue agenda;
+    private final DisturbanceQueue queue;
     private final TrialCluster place;
     private final Cluster cluster;
     private final ResultLog log;
@@ -47,13 +47,13 @@ final class JobsUnderLoad {
 
     JobsUnderLoad(
             TrialRequest request,
-            DisturbanceQueue agenda,
+            DisturbanceQueue queue,
             TrialCluster place,
             Cluster cluster,
             ResultLog log,
             ClusterErrors errors) {
         this.request = request;
-        this.agenda = agenda;
+        this.queue = queue;
         this.place = place;
         this.cluster = cluster;
         this.log = log;
@@ -112,7 +112,7 @@ final class JobsUnderLoad {
                                     routed, timeout, request.check().isPresent()),
                             request.hasRequestTimeout() ? Optional.of(timeout) : Optional.empty()));
             clients.pastTheBalancer()
-                    .forEach(service -> agenda.notDone(
+                    .forEach(service -> queue.notDone(
                             FindingType.NOT_SHOWN,
                             "Service " + service + " was not asked through "
                                     + request.through().orElseThrow().label()
@@ -153,7 +153,7 @@ final class JobsUnderLoad {
     }
 
     private Optional<Ending> start(TrialJobs jobs, List<ServiceProbe> probes) {
-        return JobStart.run(cluster, jobs, probes, place, agenda.starts).map(seen -> {
+        return JobStart.run(cluster, jobs, probes, place, queue.starts).map(seen -> {
             OperatingSystemMXBean host = ManagementFactory.getOperatingSystemMXBean();
             JobStart.Failure failure = log.mayPutOff
                     ? seen.besideOtherClusters(host.getSystemLoadAverage() / host.getAvailableProcessors())

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The part of a trial that starts the old versions of the jobs, rolls out the new ones, and goes back. */
-record ReleaseTrial(Cluster cluster, DisturbanceQueue agenda, JobsUnderLoad load) {
+record ReleaseTrial(Cluster cluster, DisturbanceQueue queue, JobsUnderLoad load) {
     /**
      * Returns the jobs, which still run.
      *
@@ -26,7 +26,7 @@ record ReleaseTrial(Cluster cluster, DisturbanceQueue agenda, JobsUnderLoad load
         TrialJobs jobs = OldVersions.blamed(() -> TrialJobs.plan(cluster, old)).followedBy(next);
         Optional<Ending> failedStart;
         try {
-            failedStart = load.run(jobs, forBothVersions(chosen, jobs), rounds -> rounds.release(agenda));
+            failedStart = load.run(jobs, forBothVersions(chosen, jobs), rounds -> rounds.release(queue));
         } catch (InconclusiveException e) {
             throw new InconclusiveException(
                     "The old version does not work, which says nothing about the new one. " + Story.reason(e));

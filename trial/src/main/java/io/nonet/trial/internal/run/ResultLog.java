@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Records the results of the disturbances on one cluster. On a version that was never tested, failures first wait for their {@link BaselineRun}. */
 final class ResultLog {
     private final TrialRequest request;
-    private final DisturbanceQueue agenda;
+    private final DisturbanceQueue queue;
     private final TrialCluster place;
     private final String shape;
     private final Optional<String> run;
@@ -48,7 +48,7 @@ final class ResultLog {
     /** {@link ClusterTrial} explains the parameters. */
     ResultLog(
             TrialRequest request,
-            DisturbanceQueue agenda,
+            DisturbanceQueue queue,
             TrialCluster place,
             Topology topology,
             Supplier<RefusedCalls> refusedCalls,
@@ -56,7 +56,7 @@ final class ResultLog {
             UnaryOperator<JobTried> recorder) {
         this.refused = new RefusedCallWatch(topology, place.timeline(), refusedCalls);
         this.request = request;
-        this.agenda = agenda;
+        this.queue = queue;
         this.place = place;
         this.shape = SmallestTopology.words(topology);
         this.run = place.timeline().snapshot().values(RunStarted.class).stream()
@@ -90,7 +90,7 @@ final class ResultLog {
     /** Takes the verdicts that were made of a record. */
     void add(List<Disturbance> round, RoundRecord record, List<JobTried> verdicts) {
         if (reasonToRepeat(verdicts).isEmpty()) {
-            agenda.differences.addRound(record, verdicts);
+            queue.differences.addRound(record, verdicts);
         }
         add(round, verdicts, one -> RoundJudge.mayFail(record, one));
     }
@@ -135,7 +135,7 @@ final class ResultLog {
                             .map(one -> completed(
                                     one,
                                     disturbance.label(),
-                                    agenda,
+                                    queue,
                                     Optional.of(new JobTried.Conditions(mayFail.apply(one), shape, run, others))))
                             .toList());
         }
@@ -191,7 +191,7 @@ final class ResultLog {
     }
 
     private void finish(Disturbance disturbance, List<JobTried> verdicts) {
-        agenda.finish(disturbance);
+        queue.finish(disturbance);
         for (JobTried unjudged : verdicts) {
             JobTried result = refused.judge(unjudged);
             if (untested.isPresent()
@@ -252,8 +252,8 @@ final class ResultLog {
     private void skip(TrialPlan.Skip skip) {
         story.step(
                 skip.toString(),
-                () -> agenda.leftOut(place.timeline().redaction().apply(skip.toString())));
-        agenda.finish(skip.disturbance());
+                () -> queue.leftOut(place.timeline().redaction().apply(skip.toString())));
+        queue.finish(skip.disturbance());
         place.passesOver(
                 skip.disturbance(),
                 "skipped, because " + place.timeline().redaction().apply(skip.because()));
@@ -298,7 +298,7 @@ final class ResultLog {
     }
 
     private void publish(JobTried result) {
-        JobTried withoutSecrets = recorder.apply(notCovering(agenda, result));
+        JobTried withoutSecrets = recorder.apply(notCovering(queue, result));
         results.add(withoutSecrets);
         withoutSecrets.findings().stream()
                 .filter(FindingType.DUPLICATE_NAME::matches)
@@ -306,12 +306,12 @@ final class ResultLog {
     }
 
     /** Returns the result with a note that it does not cover the skipped disturbances. */
-    static JobTried notCovering(DisturbanceQueue agenda, JobTried result) {
-        return completed(result, result.disturbance(), agenda, result.details().flatMap(Details::conditions));
+    static JobTried notCovering(DisturbanceQueue queue, JobTried result) {
+        return completed(result, result.disturbance(), queue, result.details().flatMap(Details::conditions));
     }
 
     private static JobTried completed(
-            JobTried result, String disturbance, DisturbanceQueue agenda, Optional<JobTried.Conditions> conditions) {
+            JobTried result, String disturbance, DisturbanceQueue queue, Optional<JobTried.Conditions> conditions) {
         return new JobTried(
                 disturbance,
                 result.verdict(),
@@ -327,13 +327,13 @@ final class ResultLog {
                                 own.job(),
                                 own.file(),
                                 own.asked(),
-                                Stream.concat(own.notChecked().stream(), agenda.skipped().stream())
+                                Stream.concat(own.notChecked().stream(), queue.skipped().stream())
                                         .distinct()
                                         .toList(),
                                 own.findings(),
                                 own.singles(),
                                 conditions,
                                 own.claims(),
-                                agenda.notChosen())));
+                                queue.notChosen())));
     }
 }

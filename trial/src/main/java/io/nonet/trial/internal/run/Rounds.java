@@ -72,18 +72,18 @@ final class Rounds {
      *
      * @throws InconclusiveException if the jobs do not work even before the first one
      */
-    void run(DisturbanceQueue agenda) {
+    void run(DisturbanceQueue queue) {
         ShortTimers timers = new ShortTimers(cluster);
         try {
-            for (Optional<Disturbance> next = agenda.next(place::takes);
+            for (Optional<Disturbance> next = queue.next(place::takes);
                     next.isPresent();
-                    next = agenda.next(place::takes)) {
+                    next = queue.next(place::takes)) {
                 errors.requireCompleteAnswers();
                 List<Disturbance> round = new ArrayList<>(List.of(next.get()));
-                if (agenda.together.contains(next.get())) {
-                    agenda.together.stream()
+                if (queue.together.contains(next.get())) {
+                    queue.together.stream()
                             .filter(place::takes)
-                            .filter(agenda::take)
+                            .filter(queue::take)
                             .forEach(round::add);
                 }
                 place.begins(round);
@@ -103,9 +103,9 @@ final class Rounds {
      *
      * @throws InconclusiveException if the old versions do not work
      */
-    void release(DisturbanceQueue agenda) {
+    void release(DisturbanceQueue queue) {
         List<Disturbance> wanted =
-                Selection.OF_RELEASE.stream().filter(agenda::take).toList();
+                Selection.OF_RELEASE.stream().filter(queue::take).toList();
         Optional<Played> release =
                 switchVersions(Disturbance.RELEASE, wanted, inVain -> prepare(List.of(Disturbance.RELEASE), inVain));
         switchVersions(Disturbance.ROLLBACK, wanted, inVain -> prepareRollback(release, inVain));
@@ -116,7 +116,7 @@ final class Rounds {
      *
      * @throws InconclusiveException if the jobs do not work without it
      */
-    void rehearse(DisturbanceQueue agenda, Rehearsal rehearsal) {
+    void rehearse(DisturbanceQueue queue, Rehearsal rehearsal) {
         List<Disturbance> change = List.of(Disturbance.CHANGE);
         Consumer<Ending> inVain = ending -> log.addInVain(
                 jobs,
@@ -125,7 +125,7 @@ final class Rounds {
                         .failure()
                         .map(words -> new Ending(Verdict.FAILED, words, FindingType.UNSAFE_CHANGE))
                         .orElse(ending));
-        Selection.OF_CHANGE.forEach(agenda::take);
+        Selection.OF_CHANGE.forEach(queue::take);
         place.begins(change);
         Optional<Played> before =
                 prepare(change, rehearsal.withoutChange(), inVain).flatMap(round -> play(round, inVain));

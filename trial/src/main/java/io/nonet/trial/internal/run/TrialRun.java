@@ -42,14 +42,14 @@ public final class TrialRun {
 
     private final TrialRequest request;
     private final Function<Cluster, ParsedJobs> parser;
-    private final DisturbanceQueue agenda;
+    private final DisturbanceQueue queue;
 
     private TrialRun(TrialRequest request, Function<Cluster, ParsedJobs> parser, List<Disturbance> together) {
         this.parser = parser;
         this.request = request;
-        this.agenda = new DisturbanceQueue(request.selection().all(), together);
+        this.queue = new DisturbanceQueue(request.selection().all(), together);
         request.idleOptions()
-                .forEach(option -> agenda.notDone(
+                .forEach(option -> queue.notDone(
                         FindingType.INCONCLUSIVE, option + " was not used, since nothing disturbed the jobs."));
     }
 
@@ -102,7 +102,7 @@ public final class TrialRun {
             boolean needsEachResult) {
         TrialRun run = new TrialRun(request, any -> jobs, together);
         List<Part> parts = run.runAll(clusters, clusters.size() > 1);
-        List<Disturbance> rest = run.agenda.reopen();
+        List<Disturbance> rest = run.queue.reopen();
         boolean failsEverywhere = parts.stream().allMatch(part -> part.ending().isPresent() && !part.hadTrouble());
         if (clusters.size() == 1
                 || rest.isEmpty()
@@ -112,8 +112,8 @@ public final class TrialRun {
         }
         if (!needsEachResult
                 && parts.stream().flatMap(part -> part.results().stream()).anyMatch(TrialRun::isGraveAndExplained)) {
-            rest.forEach(run.agenda::finish);
-            run.agenda.notDone(
+            rest.forEach(run.queue::finish);
+            run.queue.notDone(
                     FindingType.INCONCLUSIVE,
                     "Inconclusive, and not repeated after this failure: "
                             + Round.label(rest).replace(",", ", ") + ".");
@@ -159,11 +159,11 @@ public final class TrialRun {
         Timeline timeline = place.timeline();
         Part part;
         try {
-            ClusterTrial trial = new ClusterTrial(request, agenda, place, mayPutOff, result -> timeline.record(result)
+            ClusterTrial trial = new ClusterTrial(request, queue, place, mayPutOff, result -> timeline.record(result)
                     .observation());
             Optional<Ending> ending = trial.run(parser);
             boolean endsTheTrial = ending.isPresent()
-                    && (agenda.starts.endsTheTrial(place) || ending.get().type() == FindingType.WORK_TOO_SHORT);
+                    && (queue.starts.endsTheTrial(place) || ending.get().type() == FindingType.WORK_TOO_SHORT);
             part = new Part(timeline, trial.results(), ending, trial.hadTrouble(), trial.substitutes(), endsTheTrial);
         } catch (NotReadyException e) {
             if (!mayPutOff) {
@@ -195,7 +195,7 @@ public final class TrialRun {
         Waits.requireNotInterrupted();
         Timeline first = parts.get(0).timeline();
         Function<Part, Stream<JobTried>> results =
-                part -> part.results().stream().map(one -> ResultLog.notCovering(agenda, one));
+                part -> part.results().stream().map(one -> ResultLog.notCovering(queue, one));
         List<Finding> notes = parts.stream()
                 .flatMap(part -> Notes.since(part.timeline(), 0).stream())
                 .distinct()
@@ -203,7 +203,7 @@ public final class TrialRun {
         TrialResult result = Results.of(
                 parts.stream().flatMap(results).toList(),
                 deciding.stream().flatMap(part -> part.ending().stream()).toList(),
-                agenda.notDone().stream()
+                queue.notDone().stream()
                         .map(one -> new Finding(
                                 one.id(), one.kind(), first.redaction().apply(one.text()), one.duration()))
                         .toList(),
@@ -211,7 +211,7 @@ public final class TrialRun {
                 parts.get(parts.size() - 1).substitutes());
         parts.stream().skip(1).flatMap(results).forEach(first::record);
         first.record(new Diagnosed(result.diagnosis()));
-        agenda.differences.bearingOn(result.verdict()).forEach(difference -> difference.noteOn(first));
+        queue.differences.bearingOn(result.verdict()).forEach(difference -> difference.noteOn(first));
         List<Finding> known = Notes.since(first, 0);
         notes.stream()
                 .filter(note -> !known.contains(note))

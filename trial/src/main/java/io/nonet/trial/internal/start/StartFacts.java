@@ -41,7 +41,7 @@ public record StartFacts(StartRecord start, List<StartCause> causes) {
      *
      * @param hasOtherGroups whether the trial has any, which this one may need
      */
-    public Optional<StartBlocker> setback(boolean hasOtherGroups) {
+    public Optional<StartBlocker> blocker(boolean hasOtherGroups) {
         boolean isRepeated = cause().times() > 1;
         boolean isAlone = isAlone(hasOtherGroups);
         return switch (cause().certainty()) {
@@ -56,8 +56,8 @@ public record StartFacts(StartRecord start, List<StartCause> causes) {
         };
     }
 
-    private static Optional<StartBlocker> onlyIf(boolean holds, StartBlocker setback) {
-        return holds ? Optional.of(setback) : Optional.empty();
+    private static Optional<StartBlocker> onlyIf(boolean holds, StartBlocker blocker) {
+        return holds ? Optional.of(blocker) : Optional.empty();
     }
 
     private boolean isAlone(boolean hasOtherGroups) {

@@ -77,7 +77,7 @@ class StartRulesTest {
     }
 
     private static boolean endsWait(StartFacts facts, Duration lasted) {
-        return facts.setback(false)
+        return facts.blocker(false)
                 .filter(found -> found.endsWait(lasted, StartBlocker.Limit.USUAL))
                 .isPresent();
     }
