@@ -96,7 +96,7 @@
                         </goals>
                         <configuration>
                             <target>
-                                <property name="machine" value="${project.build.outputDirectory}/io/nonet/digitalocean/setup" />
+                                <property name="machine" value="${project.build.outputDirectory}/io/nonet/digitalocean/internal/setup" />
                                 <mkdir dir="${machine}" />
                                 <copy file="${project.basedir}/../images/versions.env" todir="${machine}" />
                                 <copy todir="${machine}">

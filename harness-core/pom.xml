@@ -139,7 +139,7 @@
             <!-- The sources of the machine image, so that the library alone can build it. -->
             <resource>
                 <directory>../images</directory>
-                <targetPath>io/nonet/docker/images</targetPath>
+                <targetPath>io/nonet/docker/internal/images</targetPath>
             </resource>
         </resources>
         <plugins>

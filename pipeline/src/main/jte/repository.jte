@@ -1,6 +1,6 @@
-@import io.nonet.reports.html.Page.Assets
+@import io.nonet.reports.internal.html.Page.Assets
 @import io.nonet.pipeline.internal.report.RepositoryReport
-@import io.nonet.reports.model.Words
+@import io.nonet.reports.model.internal.Words
 @param RepositoryReport report
 @param Assets assets
 <!DOCTYPE html>

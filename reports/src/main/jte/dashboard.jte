@@ -1,4 +1,4 @@
-@import io.nonet.reports.html.Page.Assets
+@import io.nonet.reports.internal.html.Page.Assets
 @param String cluster
 @param Assets assets
 <!DOCTYPE html>

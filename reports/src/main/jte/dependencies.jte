@@ -1,4 +1,4 @@
-@import io.nonet.reports.html.DependencyGraph
+@import io.nonet.reports.internal.html.DependencyGraph
 @param DependencyGraph graph
 @if(!graph.arrows().isEmpty())
 <h3 id="h-calls">Who calls whom, and whether the caller survived</h3>

@@ -1,7 +1,7 @@
-@import io.nonet.reports.html.IndexView
-@import io.nonet.reports.html.Page
-@import io.nonet.reports.html.Page.Assets
-@import io.nonet.reports.model.Words
+@import io.nonet.reports.internal.html.IndexView
+@import io.nonet.reports.internal.html.Page
+@import io.nonet.reports.internal.html.Page.Assets
+@import io.nonet.reports.model.internal.Words
 @param IndexView view
 @param Assets assets
 <!DOCTYPE html>

@@ -1,5 +1,5 @@
 @import io.nonet.reports.model.Lane
-@import io.nonet.reports.model.Words
+@import io.nonet.reports.model.internal.Words
 @param Lane lane
 @param long end
 <div class="lane"><span class="name" title="${lane.name()}">${lane.name()}</span><svg class="track" role="group" aria-label="${lane.name()}, ${lane.bars().size()} entries">

@@ -1,7 +1,7 @@
-@import io.nonet.reports.model.ProblemWords
-@import io.nonet.reports.html.Survival
+@import io.nonet.reports.model.internal.ProblemWords
+@import io.nonet.reports.internal.html.Survival
 @import io.nonet.reports.model.RunReport
-@import io.nonet.reports.model.Words
+@import io.nonet.reports.model.internal.Words
 @param RunReport run
 @if(!run.diagnosis().problems().isEmpty())
 <section id="problems" aria-labelledby="h-problems">

@@ -1,6 +1,6 @@
 @import gg.jte.support.ForSupport
-@import io.nonet.reports.html.Survival
-@import io.nonet.reports.model.RehearsalSummary
+@import io.nonet.reports.internal.html.Survival
+@import io.nonet.reports.model.internal.RehearsalSummary
 @import io.nonet.reports.model.RunReport
 @import java.util.Optional
 @param RunReport run

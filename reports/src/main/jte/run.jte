@@ -1,13 +1,13 @@
 @import gg.jte.support.ForSupport
-@import io.nonet.reports.html.Page
-@import io.nonet.reports.html.Page.Assets
-@import io.nonet.reports.html.Survival
+@import io.nonet.reports.internal.html.Page
+@import io.nonet.reports.internal.html.Page.Assets
+@import io.nonet.reports.internal.html.Survival
 @import io.nonet.reports.model.RequestStats.Counts
 @import io.nonet.reports.model.Narrative
-@import io.nonet.reports.model.RehearsalSummary
+@import io.nonet.reports.model.internal.RehearsalSummary
 @import io.nonet.reports.model.RunReport
 @import io.nonet.reports.model.RunReport.BoundedMeasurement
-@import io.nonet.reports.model.Words
+@import io.nonet.reports.model.internal.Words
 @import java.util.List
 @param RunReport run
 @param Assets assets

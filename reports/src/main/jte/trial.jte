@@ -1,8 +1,8 @@
-@import io.nonet.reports.html.DependencyGraph
-@import io.nonet.reports.html.Survival
+@import io.nonet.reports.internal.html.DependencyGraph
+@import io.nonet.reports.internal.html.Survival
 @import io.nonet.reports.model.RunReport
-@import io.nonet.reports.model.TrialClaims
-@import io.nonet.reports.model.Words
+@import io.nonet.reports.model.internal.TrialClaims
+@import io.nonet.reports.model.internal.Words
 @param RunReport run
 <section id="tried" aria-labelledby="h-tried">
 <h2 id="h-tried">Does the job survive?</h2>

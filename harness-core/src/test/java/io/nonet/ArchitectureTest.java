@@ -17,7 +17,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Timeline;
 import java.time.Clock;
@@ -32,10 +32,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule nothingBuildsOnTheTestExtension = noClasses()
             .that()
-            .resideOutsideOfPackage("io.nonet.junit")
+            .resideOutsideOfPackage("io.nonet.junit..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.nonet.junit", "org.junit..", "org.opentest4j..");
+            .resideInAnyPackage("io.nonet.junit..", "org.junit..", "org.opentest4j..");
 
     @ArchTest
     static final ArchRule observationsKnowNoCluster = noClasses()
@@ -43,7 +43,7 @@ class ArchitectureTest {
             .resideInAPackage("io.nonet.observe..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.nonet.cluster", "io.nonet.client..", "io.nonet.docker", "io.nonet.junit");
+            .resideInAnyPackage("io.nonet.cluster..", "io.nonet.client..", "io.nonet.docker..", "io.nonet.junit..");
 
     @ArchTest
     static final ArchRule onlyDockerUsesDockerJava = noClasses()
@@ -57,7 +57,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyDockerAndTheExtensionUseTestcontainers = noClasses()
             .that()
-            .resideOutsideOfPackages("io.nonet.docker", "io.nonet.junit")
+            .resideOutsideOfPackages("io.nonet.docker..", "io.nonet.junit..")
             .and()
             .haveNameNotMatching("io\\.nonet\\.cluster\\.(Cluster|ExposedTarget(\\$.*)?)")
             .should()
@@ -79,7 +79,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheExtensionBringsAClock = noClasses()
             .that()
-            .resideOutsideOfPackage("io.nonet.junit")
+            .resideOutsideOfPackage("io.nonet.junit..")
             .should()
             .callMethodWhere(describe(
                     "makes a system clock",
@@ -98,7 +98,7 @@ class ArchitectureTest {
                         Cluster.class.getPackageName(),
                         Workarounds.class.getPackageName(),
                         DockerProvisioner.class.getPackageName(),
-                        "io.nonet.docker.internal",
+                        "io.nonet.junit.internal",
                         "io.nonet.cluster.internal.egress",
                         "io.nonet.cluster.internal.validation",
                         "io.nonet.observe.internal",

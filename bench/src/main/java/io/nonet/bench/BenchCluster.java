@@ -2,8 +2,8 @@ package io.nonet.bench;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
-import io.nonet.cluster.LaunchFailure;
-import io.nonet.cluster.Provisioner;
+import io.nonet.cluster.internal.LaunchFailure;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;

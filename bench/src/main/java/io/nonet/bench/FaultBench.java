@@ -15,7 +15,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;

@@ -1,12 +1,12 @@
 package io.nonet.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.chaos.history.Histories;
-import io.nonet.chaos.history.History;
-import io.nonet.chaos.history.Model;
-import io.nonet.chaos.judge.Budget;
-import io.nonet.chaos.judge.Judge;
-import io.nonet.chaos.judge.Judgement;
+import io.nonet.chaos.internal.history.Histories;
+import io.nonet.chaos.internal.history.History;
+import io.nonet.chaos.internal.history.Model;
+import io.nonet.chaos.internal.judge.Budget;
+import io.nonet.chaos.internal.judge.Judge;
+import io.nonet.chaos.internal.judge.Judgement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

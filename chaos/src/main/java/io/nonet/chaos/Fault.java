@@ -130,7 +130,7 @@ public sealed interface Fault permits NetworkFault, NodeFault, ServiceFault, Tas
     Mechanism mechanism(FaultInjector injector);
 
     /**
-     * The parts of a cluster that a fault affects. {@link io.nonet.chaos.schedule.Overlaps} compares them to decide whether two faults can
+     * The parts of a cluster that a fault affects. {@link io.nonet.chaos.internal.schedule.Overlaps} compares them to decide whether two faults can
      * be active at the same time.
      *
      * @param pairs the pairs of nodes whose traffic the fault changes; {@code from} is the node whose name sorts first

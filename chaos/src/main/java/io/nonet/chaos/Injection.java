@@ -3,14 +3,14 @@ package io.nonet.chaos;
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 
 import io.nonet.chaos.internal.FaultJson;
-import io.nonet.chaos.link.LinkException;
+import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.AgentSystem;
-import io.nonet.cluster.ClusterClients;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Readiness;
+import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;

@@ -1,6 +1,6 @@
 package io.nonet.chaos;
 
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.chaos.internal.LiveTasks;
-import io.nonet.chaos.link.TaskTraffic;
+import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.client.internal.OkHttpClients;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.LinkException;
 import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.LinkProof;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
+import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.MachineException;

@@ -3,8 +3,8 @@ package io.nonet.chaos;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.link.TaskOrder;
-import io.nonet.chaos.link.TaskProbe.Seen;
-import io.nonet.chaos.link.TaskTraffic;
+import io.nonet.chaos.link.internal.TaskProbe.Seen;
+import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.internal.Waiting;

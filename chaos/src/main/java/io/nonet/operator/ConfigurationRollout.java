@@ -1,9 +1,9 @@
 package io.nonet.operator;
 
-import io.nonet.cluster.NamedNode;
-import io.nonet.cluster.NodeResolver;
 import io.nonet.cluster.Reconfiguration;
-import io.nonet.observe.FileErrors;
+import io.nonet.cluster.internal.NamedNode;
+import io.nonet.cluster.internal.NodeResolver;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;

@@ -2,7 +2,7 @@ package io.nonet.operator;
 
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;

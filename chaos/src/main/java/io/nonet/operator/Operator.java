@@ -37,7 +37,7 @@ import java.util.Optional;
  *
  * <p>A fault returns once its effect is proved, and lasts until it is healed or its result is closed. If the proof fails, it throws a {@link
  * io.nonet.chaos.VacuousFaultException}, and the fault stays until {@link #heal()}. Restarts, upgrades and other changes follow the rules of
- * {@link io.nonet.cluster.Operations}: they are refused if they would cost a quorum, and end with leaders.
+ * {@link io.nonet.cluster.internal.Operations}: they are refused if they would cost a quorum, and end with leaders.
  *
  * <p>Immutable. Run one change at a time. Do not implement this interface or its nested ones, except the listener: they gain methods.
  */

@@ -3,7 +3,7 @@ package io.nonet.operator;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.UnfinishedOperation;
+import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.topology.Agent;
 import java.nio.file.Path;
 import java.time.Duration;

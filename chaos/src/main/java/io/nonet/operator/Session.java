@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.FaultInjector;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Operations;
+import io.nonet.cluster.internal.Operations;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;

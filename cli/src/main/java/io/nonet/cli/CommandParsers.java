@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.Terminal;
-import io.nonet.cli.export.Calls;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.Terminal;
+import io.nonet.cli.internal.export.Calls;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
-import io.nonet.cli.command.CliCommand;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.HumanText;
+import io.nonet.cli.internal.command.CliCommand;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.HumanText;
 import io.nonet.operator.internal.NodeWords;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package io.nonet.cli;
 
-import io.nonet.cli.command.CliCommand;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.Terminal;
+import io.nonet.cli.internal.command.CliCommand;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.Terminal;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.junit.Story;
-import io.nonet.observe.RunFileException;
-import io.nonet.topology.NearestWord;
+import io.nonet.observe.internal.RunFileException;
+import io.nonet.topology.internal.NearestWord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

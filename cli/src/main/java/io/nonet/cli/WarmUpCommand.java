@@ -1,13 +1,13 @@
 package io.nonet.cli;
 
-import io.nonet.cli.command.CliCommand;
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.Terminal;
-import io.nonet.cli.launch.Launch;
-import io.nonet.cli.use.ClusterStatus;
+import io.nonet.cli.internal.command.CliCommand;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.Terminal;
+import io.nonet.cli.internal.launch.Launch;
+import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.cluster.Keep;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.TemporaryFolder;

@@ -19,19 +19,19 @@ import io.nonet.architecture.HouseRules;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.Terminal;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.GossipRotation;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.NodeCopy;
-import io.nonet.cluster.Operations;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Reconfiguration;
 import io.nonet.cluster.ServiceControl;
 import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.NodeCopy;
+import io.nonet.cluster.internal.Operations;
 import java.io.FileDescriptor;
 import java.util.Map;
 
@@ -89,7 +89,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheOperatorChangesACluster = noClasses()
             .that()
-            .resideOutsideOfPackages("..cli.selftest..", "..cli.test..")
+            .resideOutsideOfPackages("..cli.internal.selftest..", "..cli.internal.test..")
             .should()
             .accessTargetWhere(
                     describe("it changes a cluster; add a method to Operator", access -> CHANGES.entrySet().stream()

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.internal.command.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;

@@ -3,7 +3,7 @@ package io.nonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nonet.docker.BrowserContainer;
+import io.nonet.docker.internal.BrowserContainer;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.time.Duration;

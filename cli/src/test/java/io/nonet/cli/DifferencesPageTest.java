@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Capability;
+import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.KnownDifference.When;
 import io.nonet.topology.Agent;

@@ -5,7 +5,7 @@ import static io.nonet.cli.Manual.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
-import io.nonet.cli.test.TestingScenarios;
+import io.nonet.cli.internal.test.TestingScenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

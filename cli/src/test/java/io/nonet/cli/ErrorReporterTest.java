@@ -3,10 +3,10 @@ package io.nonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.RunFileException;
 import io.nonet.observe.RunFolder;
+import io.nonet.observe.internal.RunFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

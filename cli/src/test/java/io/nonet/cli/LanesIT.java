@@ -2,8 +2,8 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.ExitCode;
-import io.nonet.reports.html.Page;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.reports.internal.html.Page;
 import io.nonet.reports.model.Lane;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.Tone;

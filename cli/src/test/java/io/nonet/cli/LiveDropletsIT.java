@@ -2,10 +2,10 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.ExitCode;
-import io.nonet.digitalocean.DropletPlace;
-import io.nonet.digitalocean.RunResources;
-import io.nonet.digitalocean.api.ApiAccess;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.digitalocean.internal.DropletPlace;
+import io.nonet.digitalocean.internal.RunResources;
+import io.nonet.digitalocean.internal.api.ApiAccess;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.nonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.internal.command.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nonet.chaos.SeededRandom;
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.Terminal;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
-import io.nonet.cluster.Operations;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Operations;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;

@@ -2,7 +2,7 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.internal.command.ExitCode;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.test.TestingScenarios;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.test.TestingScenarios;
 import io.nonet.cluster.EnvironmentUnusableException;
 import java.io.IOException;
 import java.lang.reflect.Field;

@@ -2,9 +2,9 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.export.Export;
-import io.nonet.cluster.LaunchedTopology;
-import io.nonet.cluster.TopologyText;
+import io.nonet.cli.internal.export.Export;
+import io.nonet.cluster.internal.LaunchedTopology;
+import io.nonet.cluster.internal.TopologyText;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.model.RunReader;

@@ -2,16 +2,16 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.Terminal;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
-import io.nonet.observe.RunFile;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.RunFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

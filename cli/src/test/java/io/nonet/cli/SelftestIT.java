@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.chaos.Fault;
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Versions;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.digitalocean.api.ApiAccess;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.digitalocean.internal.api.ApiAccess;
+import io.nonet.docker.internal.DockerProvisioner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.nonet.cli;
 
-import io.nonet.cli.command.CliContext;
+import io.nonet.cli.internal.command.CliContext;
 
 /** Runs {@code nonet} in this process, for tests of any package. */
 public final class TestingNonet {

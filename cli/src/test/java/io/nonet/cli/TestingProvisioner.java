@@ -1,14 +1,14 @@
 package io.nonet.cli;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Lease;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.testing.PartialProvisioner;
-import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Addresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

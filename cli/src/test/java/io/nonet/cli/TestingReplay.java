@@ -2,7 +2,7 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.HumanText;
+import io.nonet.cli.internal.command.HumanText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.nonet.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.cli.command.Terminal;
+import io.nonet.cli.internal.command.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 

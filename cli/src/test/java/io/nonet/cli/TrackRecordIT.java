@@ -1,7 +1,7 @@
 package io.nonet.cli;
 
-import io.nonet.cli.command.ExitCode;
-import io.nonet.scenarios.bugs.Bugs;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.scenarios.internal.bugs.Bugs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.EnvironmentUnusableException;
 import java.io.IOException;
 import java.nio.file.Files;

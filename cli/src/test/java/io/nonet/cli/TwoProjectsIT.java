@@ -3,9 +3,9 @@ package io.nonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.docker.internal.DockerProvisioner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
-import io.nonet.docker.SideContainer;
+import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;

@@ -8,7 +8,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.JobSetting;
 import io.nonet.topology.VersionFact;
 import io.nonet.topology.VersionFacts;
-import io.nonet.topology.VersionNumber;
+import io.nonet.topology.internal.VersionNumber;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

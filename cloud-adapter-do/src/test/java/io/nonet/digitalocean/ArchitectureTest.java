@@ -12,11 +12,13 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
-import io.nonet.digitalocean.api.DigitalOceanApi;
 import io.nonet.digitalocean.fake.TestingTime;
 import io.nonet.digitalocean.internal.Binaries;
-import io.nonet.digitalocean.setup.MachineSetUp;
-import io.nonet.digitalocean.ssh.SshMachine;
+import io.nonet.digitalocean.internal.BuildSettings;
+import io.nonet.digitalocean.internal.DigitalOcean;
+import io.nonet.digitalocean.internal.api.DigitalOceanApi;
+import io.nonet.digitalocean.internal.setup.MachineSetUp;
+import io.nonet.digitalocean.internal.ssh.SshMachine;
 
 @AnalyzeClasses(packages = "io.nonet.digitalocean", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -26,7 +28,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheApiUsesOkHttp = noClasses()
             .that()
-            .resideOutsideOfPackage("io.nonet.digitalocean.api")
+            .resideOutsideOfPackage("io.nonet.digitalocean.internal.api")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("..okhttp3..", "..okio..");
@@ -34,7 +36,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlySshUsesMina = noClasses()
             .that()
-            .resideOutsideOfPackage("io.nonet.digitalocean.ssh")
+            .resideOutsideOfPackage("io.nonet.digitalocean.internal.ssh")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.sshd..");
@@ -61,7 +63,6 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         DigitalOcean.class.getPackageName(),
                         DigitalOceanApi.class.getPackageName(),
-                        Binaries.class.getPackageName(),
                         MachineSetUp.class.getPackageName(),
                         SshMachine.class.getPackageName());
         assertThat(classes.contain(TestingTime.class)).isFalse();

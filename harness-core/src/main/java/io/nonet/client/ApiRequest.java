@@ -1,6 +1,7 @@
 package io.nonet.client;
 
 import io.nonet.client.internal.InterruptWatch;
+import io.nonet.client.internal.Json;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

@@ -2,6 +2,7 @@ package io.nonet.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.internal.InterruptWatch;
+import io.nonet.client.internal.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;

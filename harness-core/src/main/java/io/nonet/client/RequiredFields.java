@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.nonet.client.internal.Json;
 import io.nonet.client.internal.MayBeAbsent;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -1,12 +1,18 @@
 package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
-import io.nonet.topology.Addresses;
+import io.nonet.cluster.internal.Capability;
+import io.nonet.cluster.internal.ClusterClients;
+import io.nonet.cluster.internal.ClusterCredentials;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.config.MachineFile;
-import io.nonet.topology.config.MachineFiles;
+import io.nonet.topology.config.internal.MachineFiles;
+import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ApiProxy;
 import io.nonet.topology.internal.ClientDisk;
 import io.nonet.topology.internal.NodeFiles;

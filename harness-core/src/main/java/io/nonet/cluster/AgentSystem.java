@@ -9,7 +9,15 @@ import io.nonet.client.RaftConfiguration;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.ClusterCredentials;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.KnownOutages;
+import io.nonet.cluster.internal.Operations;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Quorum;
+import io.nonet.cluster.internal.RecordedFault;
 import io.nonet.cluster.internal.TimeoutRetry;
+import io.nonet.cluster.internal.Votes;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.internal.Repair;
@@ -50,7 +58,7 @@ public class AgentSystem {
     private final AgentControl control;
     private final BiPredicate<String, NodeSpec> isOutOfReach;
 
-    AgentSystem(Cluster cluster, Agent agent) {
+    public AgentSystem(Cluster cluster, Agent agent) {
         this(cluster, agent, (caller, node) -> false);
     }
 
@@ -98,7 +106,7 @@ public class AgentSystem {
     }
 
     /** Returns the nodes that are not {@linkplain #skipping skipped} for a caller. */
-    List<NodeSpec> inReachOf(String caller, List<NodeSpec> nodes) {
+    public List<NodeSpec> inReachOf(String caller, List<NodeSpec> nodes) {
         return nodes.stream().filter(node -> !isOutOfReach.test(caller, node)).toList();
     }
 
@@ -212,14 +220,14 @@ public class AgentSystem {
     }
 
     /** A server that says that it leads, however few of the others are left. */
-    Optional<NodeSpec> selfDeclaredLeader() {
+    public Optional<NodeSpec> selfDeclaredLeader() {
         return findLeader(servers(), shortLimit(), (server, answers) -> server.name()
                         .equals(answers.get(server)))
                 .leader();
     }
 
     /** Whether any server names a leader. */
-    boolean isLeaderKnown() {
+    public boolean isLeaderKnown() {
         return findLeader(servers(), shortLimit(), (server, answers) -> answers.containsValue(server.name()))
                 .leader()
                 .isPresent();
@@ -277,7 +285,7 @@ public class AgentSystem {
     }
 
     /** The other servers that name this leader. */
-    List<NodeSpec> followersOf(NodeSpec leader) {
+    public List<NodeSpec> followersOf(NodeSpec leader) {
         Map<NodeSpec, Boolean> follows = Parallel.byItem(
                 servers(),
                 server -> !server.equals(leader)
@@ -296,7 +304,7 @@ public class AgentSystem {
      *
      * @throws NoAgreedLeaderException if there is none then
      */
-    NodeSpec awaitLiveLeader() {
+    public NodeSpec awaitLiveLeader() {
         Poll poll = findLiveLeader();
         if (poll.leader().isEmpty()
                 && Collections.frequency(Parallel.map(servers(), this::answers), true)
@@ -395,7 +403,7 @@ public class AgentSystem {
     }
 
     /** The server at an address with a port; empty if it is not one of the cluster's. */
-    Optional<NodeSpec> serverAt(String address) {
+    public Optional<NodeSpec> serverAt(String address) {
         return servers().stream()
                 .filter(server -> Machine.find(cluster, server)
                         .filter(machine -> address.startsWith(machine.address() + ":"))
@@ -404,7 +412,7 @@ public class AgentSystem {
     }
 
     /** The time limit for data that the agent on a node has in memory; longer on a slow host. */
-    Duration shortLimit(NodeSpec node) {
+    public Duration shortLimit(NodeSpec node) {
         return Machine.find(cluster, node)
                 .map(Machine::hostSpeed)
                 .orElse(HostSpeed.USUAL)
@@ -523,12 +531,12 @@ public class AgentSystem {
         control.ping(node, limit);
     }
 
-    Optional<String> leader(NodeSpec asked, Duration limit) {
+    public Optional<String> leader(NodeSpec asked, Duration limit) {
         requireInReach(asked);
         return control.leader(asked, limit);
     }
 
-    List<Member> members(NodeSpec node, Duration limit) {
+    public List<Member> members(NodeSpec node, Duration limit) {
         return control.members(node, limit);
     }
 }

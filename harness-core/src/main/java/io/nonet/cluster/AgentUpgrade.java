@@ -1,10 +1,11 @@
 package io.nonet.cluster;
 
 import io.nonet.cluster.AgentSystem.Self;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.VersionFacts;
-import io.nonet.topology.config.MachineFiles;
+import io.nonet.topology.config.internal.MachineFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.vault.VaultClient;
+import io.nonet.cluster.internal.Listening;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;

@@ -5,6 +5,8 @@ import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.Job;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.Nodes;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.observe.Observation;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;

@@ -1,6 +1,8 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.cluster.internal.Place;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;

@@ -1,5 +1,10 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.ClusterClients;
+import io.nonet.cluster.internal.ClusterCredentials;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Operations;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -69,19 +74,19 @@ public final class ClusterParts {
         return provisioner;
     }
 
-    ClusterDirectory directory() {
+    public ClusterDirectory directory() {
         return directory;
     }
 
-    ClusterCredentials credentials() {
+    public ClusterCredentials credentials() {
         return credentials;
     }
 
-    ClusterClients clients() {
+    public ClusterClients clients() {
         return clients;
     }
 
-    Operations operations() {
+    public Operations operations() {
         return operations;
     }
 
@@ -115,7 +120,7 @@ public final class ClusterParts {
                         "Launch one with --vault, or with vault: true in its topology file."));
     }
 
-    void requireConsul() {
+    public void requireConsul() {
         if (!topology.hasConsul()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + topology.name() + " has no Consul.",

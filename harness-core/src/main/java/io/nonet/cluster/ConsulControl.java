@@ -11,6 +11,8 @@ import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulAcl;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.KeyValues;
+import io.nonet.cluster.internal.ClusterCredentials;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.ConsulNames;

@@ -6,6 +6,7 @@ import io.nonet.client.consul.CatalogNode;
 import io.nonet.client.consul.CatalogService;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.HealthCheck;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.VaultServer;
 import java.util.ArrayList;

@@ -2,9 +2,12 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.BrowserCertificate;
+import io.nonet.cluster.internal.ClusterCredentials;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.pki.Pkcs12;
+import io.nonet.topology.pki.internal.Pkcs12;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;

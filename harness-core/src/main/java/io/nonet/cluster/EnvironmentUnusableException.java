@@ -2,9 +2,9 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.observe.FileErrors;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

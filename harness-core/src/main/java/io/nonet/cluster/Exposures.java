@@ -5,6 +5,7 @@ import io.nonet.client.consul.CatalogService;
 import io.nonet.client.consul.Consistency;
 import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.Gateways.Gateway;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.NodeSpec;
 import java.net.InetSocketAddress;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;
 import java.util.Collection;
 import java.util.List;

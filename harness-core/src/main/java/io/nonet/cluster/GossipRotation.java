@@ -2,6 +2,12 @@ package io.nonet.cluster;
 
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Operations;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.Reachability;
+import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;

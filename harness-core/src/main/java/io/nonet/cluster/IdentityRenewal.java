@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
 import io.nonet.client.nomad.NomadAgent;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;

@@ -2,6 +2,8 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.Quorum;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;

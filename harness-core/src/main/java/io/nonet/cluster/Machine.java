@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;

@@ -15,7 +15,7 @@ public final class NoAgreedLeaderException extends RuntimeException {
         super(system + " has no leader on which " + needed + " agents agree. The answer " + byAnswer(answers));
     }
 
-    NoAgreedLeaderException(NoAgreedLeaderException cause, String remedy) {
+    public NoAgreedLeaderException(NoAgreedLeaderException cause, String remedy) {
         super(cause.getMessage() + "\n  What to do: " + remedy, cause);
     }
 

@@ -1,9 +1,17 @@
 package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
-import io.nonet.cluster.Quorum.Absence;
+import io.nonet.cluster.internal.AgentLogs;
+import io.nonet.cluster.internal.ClusterClients;
+import io.nonet.cluster.internal.ClusterCredentials;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.NodeProvisioner;
+import io.nonet.cluster.internal.Operations;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.Quorum.Absence;
+import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.observe.Observation;
-import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -11,6 +19,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ClientDisk;
 import io.nonet.topology.internal.NodeFiles;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.RaftServer;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.Reachability;
 import io.nonet.observe.Observation;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.NodeFiles;

@@ -9,6 +9,8 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.client.nomad.VariableStub;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;

@@ -11,7 +11,7 @@ public final class NotReadyException extends RuntimeException {
     private final List<String> problems;
 
     /** @param problems empty if the cluster became ready just after the limit; the message then says so */
-    NotReadyException(String cluster, Duration limit, List<String> problems) {
+    public NotReadyException(String cluster, Duration limit, List<String> problems) {
         super("Cluster " + cluster + " is not ready after " + limit.toMillis() / 1000.0 + " s:\n  - "
                 + String.join("\n  - ", orTooLate(problems)));
         this.problems = orTooLate(problems);

@@ -9,6 +9,10 @@ import io.nonet.client.Member;
 import io.nonet.client.RaftServer;
 import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.ClusterCredentials;
+import io.nonet.cluster.internal.KnownOutages;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.observe.internal.Repair;
@@ -126,7 +130,7 @@ public final class Readiness {
     }
 
     /** Returns these checks, except that what is wrong now and does not pass within 15 s may stay so. That is recorded as a warning. */
-    Readiness despiteLastingProblems() {
+    public Readiness despiteLastingProblems() {
         List<Condition> all = stages.stream().flatMap(List::stream).toList();
         Set<String> lasting = ConcurrentHashMap.newKeySet();
         lasting.addAll(messages(failing(all)));
@@ -516,7 +520,7 @@ public final class Readiness {
         return lacking.isEmpty() ? Stream.empty() : Stream.of(prefix + Gossip.some(lacking, "members"));
     }
 
-    static Set<String> names(List<NodeSpec> nodes) {
+    public static Set<String> names(List<NodeSpec> nodes) {
         return nodes.stream().map(NodeSpec::name).collect(toCollection(TreeSet::new));
     }
 }

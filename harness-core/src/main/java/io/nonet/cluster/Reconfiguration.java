@@ -1,6 +1,11 @@
 package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Operations;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;

@@ -5,6 +5,7 @@ import static io.nonet.client.internal.JsonNodes.valuesOf;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.Repair;

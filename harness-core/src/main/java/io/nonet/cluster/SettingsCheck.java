@@ -1,7 +1,8 @@
 package io.nonet.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.client.GoDuration;
+import io.nonet.client.internal.GoDuration;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.observe.Observation.Step;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;

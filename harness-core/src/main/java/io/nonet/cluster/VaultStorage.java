@@ -1,10 +1,12 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.NodeCopy;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.observe.FileErrors;
-import io.nonet.observe.OwnerOnly;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
+import io.nonet.observe.internal.OwnerOnly;
 import io.nonet.topology.internal.VaultServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,15 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Owner;
-import io.nonet.cluster.ProvisionedCluster;
-import io.nonet.cluster.SoleUse;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.SoleUse;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
+import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import java.time.Clock;

@@ -1,17 +1,18 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Parallel;
-import io.nonet.cluster.Provisioner;
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
+import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;

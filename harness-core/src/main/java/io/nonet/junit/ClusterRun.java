@@ -2,11 +2,12 @@ package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
-import io.nonet.cluster.ClusterPlace;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.Provisioner;
-import io.nonet.cluster.RunRecord;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.cluster.internal.ClusterPlace;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.RunRecord;
+import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;

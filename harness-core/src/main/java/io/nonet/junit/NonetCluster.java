@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.RunRecord;
+import io.nonet.cluster.internal.RunRecord;
+import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.topology.Topology;
 import java.time.Clock;
 import java.util.List;

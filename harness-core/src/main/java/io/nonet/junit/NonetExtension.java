@@ -6,6 +6,8 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
+import io.nonet.junit.internal.ClusterRequest;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;

@@ -1,7 +1,8 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Keep;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.internal.ClusterRequest;
 
 /** A cluster that tests use one after the other. */
 abstract class ReusedCluster {

@@ -3,9 +3,10 @@ package io.nonet.junit;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.Provisioner;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.ShellWord;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;

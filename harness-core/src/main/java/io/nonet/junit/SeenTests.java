@@ -1,6 +1,6 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.ShutdownHook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.junit.internal.VacuousScenarioError;
 import io.nonet.observe.Observation;
 import java.time.Duration;
 import java.util.stream.Stream;

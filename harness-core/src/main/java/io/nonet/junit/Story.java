@@ -3,6 +3,7 @@ package io.nonet.junit;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.junit.internal.VacuousScenarioError;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;

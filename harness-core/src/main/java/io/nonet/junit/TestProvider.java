@@ -1,9 +1,9 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.ClusterDirectory;
-import io.nonet.cluster.ClusterPlace;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Provisioner;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.ClusterPlace;
+import io.nonet.cluster.internal.Provisioner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.LaunchFailure;
-import io.nonet.cluster.RunRecord;
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.Evidence;
+import io.nonet.cluster.internal.LaunchFailure;
+import io.nonet.cluster.internal.RunRecord;
+import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.RunFinished;

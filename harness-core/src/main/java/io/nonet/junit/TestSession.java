@@ -4,6 +4,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.LateChecks;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Verdict;

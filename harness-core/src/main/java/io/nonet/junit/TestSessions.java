@@ -3,8 +3,11 @@ package io.nonet.junit;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.RunRecord;
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.RunRecord;
+import io.nonet.cluster.internal.ShutdownHook;
+import io.nonet.junit.internal.ClusterRequest;
+import io.nonet.junit.internal.RunObserver;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.NomadClient;
 import java.time.Duration;
 import mockwebserver3.MockResponse;

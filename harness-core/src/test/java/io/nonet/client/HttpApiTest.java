@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.internal.Json;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package io.nonet.client;
 
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.AgentHealth;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.AllocationCheck;

@@ -2,6 +2,7 @@ package io.nonet.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.internal.Json;
 import io.nonet.topology.pki.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;

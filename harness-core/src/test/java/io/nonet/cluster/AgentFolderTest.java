@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.internal.AgentFolder;
-import io.nonet.topology.Addresses;
+import io.nonet.cluster.internal.TopologyText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.EffectiveSettings;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.internal.NamedNode;
+import io.nonet.cluster.internal.NodeResolver;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
@@ -151,7 +153,7 @@ class AgentSystemTest {
         }
 
         @Override
-        Optional<String> leader(NodeSpec asked, Duration limit) {
+        public Optional<String> leader(NodeSpec asked, Duration limit) {
             return Optional.of(Optional.ofNullable(leaders.get(asked.name()))
                             .orElseThrow(() -> new MachineException(asked.name(), "silent"))
                     + ":8300");

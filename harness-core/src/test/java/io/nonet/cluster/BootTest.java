@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;

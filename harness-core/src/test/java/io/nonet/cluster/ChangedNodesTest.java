@@ -2,13 +2,14 @@ package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.topology.Addresses;
+import io.nonet.cluster.internal.TopologyText;
 import io.nonet.topology.Link;
-import io.nonet.topology.LinkTable;
-import io.nonet.topology.ListenedLink;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.internal.LinkTable;
+import io.nonet.topology.internal.ListenedLink;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,9 @@ package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.cluster.internal.Place;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Timeline;

@@ -2,7 +2,7 @@ package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.topology.Addresses;
+import io.nonet.cluster.internal.TopologyText;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.Layout;
@@ -11,6 +11,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.internal.Addresses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.observe.RunFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;

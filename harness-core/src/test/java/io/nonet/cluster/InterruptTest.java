@@ -3,6 +3,8 @@ package io.nonet.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.NodeSpec;

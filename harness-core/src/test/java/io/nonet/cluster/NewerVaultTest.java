@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;

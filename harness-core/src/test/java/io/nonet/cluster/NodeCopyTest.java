@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.topology.TopologyException;

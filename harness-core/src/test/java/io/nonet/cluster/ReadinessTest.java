@@ -248,7 +248,7 @@ class ReadinessTest {
         }
 
         @Override
-        List<Member> members(NodeSpec node, Duration limit) {
+        public List<Member> members(NodeSpec node, Duration limit) {
             return Optional.ofNullable(seen.get(node.name()))
                     .orElseThrow(() -> new MachineException(node.name(), "silent"))
                     .stream()

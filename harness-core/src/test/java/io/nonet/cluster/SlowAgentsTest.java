@@ -2,6 +2,8 @@ package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Reachability;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
@@ -126,7 +128,7 @@ class SlowAgentsTest {
         }
 
         @Override
-        Optional<String> leader(NodeSpec asked, Duration limit) {
+        public Optional<String> leader(NodeSpec asked, Duration limit) {
             ping(asked, limit);
             return Optional.of("consul-0:8300");
         }

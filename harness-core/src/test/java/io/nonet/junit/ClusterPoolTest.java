@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.Provisioner;
-import io.nonet.cluster.RunRecord;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.RunRecord;
+import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Clock;

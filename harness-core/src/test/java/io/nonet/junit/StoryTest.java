@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.nonet.junit.internal.VacuousScenarioError;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;

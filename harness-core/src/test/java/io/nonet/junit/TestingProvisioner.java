@@ -1,10 +1,10 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Lease;
+import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.testing.PartialProvisioner;
-import io.nonet.topology.Addresses;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Addresses;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.nonet.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.RunFileReader.Lines;
+import io.nonet.observe.internal.RunFileReader.Lines;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -31,10 +31,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Observations for tests. {@link #ALL} has each type, with and without its optional components. */
-final class Samples {
-    static final Instant TIME = Instant.parse("2026-03-01T12:00:00.123456789Z");
+public final class Samples {
+    public static final Instant TIME = Instant.parse("2026-03-01T12:00:00.123456789Z");
 
-    static final RunStarted STARTED = new RunStarted(
+    public static final RunStarted STARTED = new RunStarted(
             "20260301T120000.123Z-election",
             "election",
             TIME,
@@ -47,7 +47,7 @@ final class Samples {
 
     private static final Bound BOUND = new Bound(5, "s", "5 × raft multiplier");
 
-    static final List<Observation> ALL = List.of(
+    public static final List<Observation> ALL = List.of(
             STARTED,
             new RunStarted("id", "name", TIME, Optional.empty(), List.of(), Map.of(), Map.of(), "", Optional.empty()),
             new RunFinished(Verdict.PASSED, "3 checks held"),
@@ -157,7 +157,7 @@ final class Samples {
                 error);
     }
 
-    static List<TimedObservation<?>> timed(Observation... observations) {
+    public static List<TimedObservation<?>> timed(Observation... observations) {
         return Arrays.stream(observations)
                 .<TimedObservation<?>>map(observation -> new TimedObservation<>(TIME, 7, observation))
                 .toList();

@@ -12,12 +12,7 @@ import io.nonet.architecture.HouseRules;
 import io.nonet.scenarios.workload.JobFile;
 
 @AnalyzeClasses(
-        packages = {
-            "io.nonet.jobs",
-            "io.nonet.scenarios.workload",
-            "io.nonet.scenarios.fit",
-            "io.nonet.scenarios.assertions"
-        },
+        packages = {"io.nonet.jobs", "io.nonet.scenarios.workload", "io.nonet.scenarios.assertions"},
         importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest

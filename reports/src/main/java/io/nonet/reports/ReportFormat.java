@@ -1,10 +1,10 @@
 package io.nonet.reports;
 
-import io.nonet.reports.html.Page;
-import io.nonet.reports.machine.JunitXml;
-import io.nonet.reports.machine.Markdown;
-import io.nonet.reports.machine.OpenTestReport;
-import io.nonet.reports.machine.SummaryJson;
+import io.nonet.reports.internal.html.Page;
+import io.nonet.reports.internal.machine.JunitXml;
+import io.nonet.reports.internal.machine.Markdown;
+import io.nonet.reports.internal.machine.OpenTestReport;
+import io.nonet.reports.internal.machine.SummaryJson;
 import io.nonet.reports.model.RunReport;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.nonet.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.reports.Comparison.Difference;
+import io.nonet.reports.internal.Comparison.Difference;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
+import io.nonet.reports.internal.KnownRuns;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

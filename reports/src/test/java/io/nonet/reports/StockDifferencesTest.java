@@ -7,7 +7,7 @@ import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.machine.Markdown;
+import io.nonet.reports.internal.machine.Markdown;
 import io.nonet.reports.model.Narrative;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;

@@ -2,8 +2,9 @@ package io.nonet.scenarios;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
-import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.Scenario;
+import io.nonet.scenarios.internal.RaftSteps;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
 import org.junit.jupiter.api.DisplayName;

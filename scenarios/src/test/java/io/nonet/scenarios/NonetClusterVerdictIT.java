@@ -5,8 +5,8 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.nonet.junit.NonetCluster;
 import io.nonet.observe.Observation.RunFinished;
-import io.nonet.observe.RunFileReader;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.RunFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

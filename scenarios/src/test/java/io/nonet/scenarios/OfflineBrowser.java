@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.docker.BrowserContainer;
+import io.nonet.docker.internal.BrowserContainer;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.net.MalformedURLException;

@@ -8,7 +8,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
-import io.nonet.docker.SideContainer;
+import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;

@@ -1,6 +1,8 @@
 package io.nonet.topology;
 
 import io.nonet.topology.internal.LinuxCapabilities;
+import io.nonet.topology.internal.NearestWord;
+import io.nonet.topology.internal.TopologyRules;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,5 +1,7 @@
 package io.nonet.topology;
 
+import io.nonet.topology.internal.TopologyRules;
+
 /**
  * A host volume of a Nomad client. Each client has a folder of its own, unless it is below {@link #SHARED}; no path of the user's computer is mounted.
  *

@@ -1,5 +1,6 @@
 package io.nonet.topology;
 
+import io.nonet.topology.internal.TopologyRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

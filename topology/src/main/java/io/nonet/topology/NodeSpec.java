@@ -3,6 +3,8 @@ package io.nonet.topology;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.internal.ComponentNames;
+import io.nonet.topology.internal.NearestWord;
+import io.nonet.topology.internal.TopologyRules;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,6 +4,8 @@ import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
 import io.nonet.topology.VersionFact.Standing;
+import io.nonet.topology.internal.UpgradeRules;
+import io.nonet.topology.internal.VersionNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

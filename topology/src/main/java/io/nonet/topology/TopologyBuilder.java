@@ -7,6 +7,7 @@ import io.nonet.topology.internal.AllowList;
 import io.nonet.topology.internal.ComponentNames;
 import io.nonet.topology.internal.DerivedCluster;
 import io.nonet.topology.internal.FolderMessages;
+import io.nonet.topology.internal.TopologyRules;
 import io.nonet.topology.internal.template.AgentTexts;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.AllowList;
+import io.nonet.topology.internal.TopologyRules;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package io.nonet.topology;
 
+import io.nonet.topology.internal.VersionNumber;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

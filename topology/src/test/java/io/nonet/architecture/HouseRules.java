@@ -20,32 +20,46 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.net.URLConnection;
 import java.util.Date;
 import org.jspecify.annotations.NullMarked;
 
 /** Architecture rules for all modules. Each module includes them with {@code ArchTests.in(HouseRules.class)} and adds its own. */
 public final class HouseRules {
-    /** The public classes that start a trial, a control or a dry run. */
+    /** The classes that start a trial or a dry run. */
     public static final DescribedPredicate<JavaClass> TRIAL_FACADE =
             describe("are the facade of a trial", type -> type.getName()
-                    .matches("io\\.nonet\\.scenarios\\.trial\\.(Trial|Control|DryRun)(\\$.*)?"));
+                    .matches("io\\.nonet\\.scenarios\\.trial\\.(Trial|internal\\.DryRun)(\\$.*)?"));
 
     private static final DescribedPredicate<JavaClass> CHECKER = JavaClass.Predicates.resideInAnyPackage(
             "io.nonet.trial..", "io.nonet.scenarios.trial..", "io.nonet.pipeline..");
 
+    /** A package and the one named {@code internal} below it are one unit, of which only the first is promised. */
+    private static final SliceAssignment PACKAGES = new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getPackageName();
+            return name.startsWith("io.nonet.")
+                    ? SliceIdentifier.of(name.replaceFirst("\\.internal$", ""))
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "packages";
+        }
+    };
+
     @ArchTest
-    public static final ArchRule packagesHaveNoCycles = slices().matching("io.nonet.(**)")
+    public static final ArchRule packagesHaveNoCycles = slices().assignedFrom(PACKAGES)
             .should()
             .beFreeOfCycles()
-            // The components are part of a topology. They have their own package only because they are not promised.
+            // The builder of a topology reads the templates of the user's repository.
             .ignoreDependency(
                     JavaClass.Predicates.resideInAPackage("io.nonet.topology"),
-                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal.."))
-            // The same for the images of the host's engine.
-            .ignoreDependency(
-                    JavaClass.Predicates.resideInAPackage("io.nonet.docker"),
-                    JavaClass.Predicates.resideInAPackage("io.nonet.docker.internal"))
+                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal.template"))
             // The facade of a trial shares its package with the public values that the parts take.
             .ignoreDependency(TRIAL_FACADE, JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal.."));
 

@@ -11,9 +11,9 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
-import io.nonet.topology.config.MachineFiles;
+import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.pki.ClusterSecrets;
+import io.nonet.topology.pki.internal.ClusterSecrets;
 
 @AnalyzeClasses(packages = "io.nonet.topology", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {

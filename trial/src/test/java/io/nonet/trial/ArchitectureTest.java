@@ -36,8 +36,9 @@ class ArchitectureTest {
             .and()
             .resideInAPackage("io.nonet.scenarios.trial")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.nonet.trial.internal..");
+            .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal..")
+                    // The tables of findings and advice depend on nothing of a trial.
+                    .and(not(JavaClass.Predicates.resideInAPackage("..internal.finding"))));
 
     /** With the rule above, no part reaches the facade or another part through a public value. */
     @ArchTest

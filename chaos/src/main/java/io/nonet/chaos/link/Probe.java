@@ -5,11 +5,12 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.nonet.chaos.link.Probe.Method;
+import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Link;
 import io.nonet.topology.Port;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.nonet.chaos.link;
 
 import io.nonet.chaos.link.LinkControl.NodeState;
 import io.nonet.chaos.link.Toxiproxy.Proxy;
+import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.ShellWord;

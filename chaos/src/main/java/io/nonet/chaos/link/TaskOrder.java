@@ -2,10 +2,13 @@ package io.nonet.chaos.link;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
+import io.nonet.chaos.link.internal.ServiceCatalog;
+import io.nonet.chaos.link.internal.TaskProbe;
+import io.nonet.chaos.link.internal.TaskTraffic;
+import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.Votes;
+import io.nonet.cluster.internal.Votes;
 import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;

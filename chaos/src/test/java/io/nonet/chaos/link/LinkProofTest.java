@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.TestingCluster;
 import io.nonet.chaos.TestingMachine;
+import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.HostSpeed;
 import java.nio.file.Path;

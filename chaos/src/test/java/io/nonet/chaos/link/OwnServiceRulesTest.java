@@ -5,6 +5,7 @@ import static io.nonet.chaos.link.TestingClient.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.cluster.internal.Gateways;
 import java.io.IOException;
 import java.nio.file.Path;

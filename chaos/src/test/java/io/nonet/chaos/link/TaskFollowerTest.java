@@ -5,6 +5,7 @@ import static io.nonet.chaos.link.TestingClient.OTHER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.link.internal.TaskTraffic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

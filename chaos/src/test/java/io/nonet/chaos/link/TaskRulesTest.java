@@ -9,7 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.TestingMachine;
-import io.nonet.client.Json;
+import io.nonet.chaos.link.internal.TaskTraffic;
+import io.nonet.client.internal.Json;
 import io.nonet.cluster.Machine;
 import java.io.IOException;
 import java.nio.file.Path;

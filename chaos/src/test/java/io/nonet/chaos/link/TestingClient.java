@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.TestingCluster;
-import io.nonet.client.Json;
+import io.nonet.chaos.link.internal.TaskTraffic;
+import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import java.io.IOException;
@@ -37,7 +38,7 @@ final class TestingClient {
         this.folder = folder;
         this.cluster = TestingCluster.in(folder).cluster();
         for (String name : TaskTraffic.SCRIPTS) {
-            copy("task-traffic/" + name);
+            copy("internal/task-traffic/" + name);
         }
         copy("testing-client.pl");
         program("nft", """
@@ -58,7 +59,7 @@ final class TestingClient {
     }
 
     private void copy(String resource) throws IOException {
-        try (InputStream script = TaskTraffic.class.getResourceAsStream(resource)) {
+        try (InputStream script = TestingClient.class.getResourceAsStream(resource)) {
             Files.copy(script, folder.resolve(Path.of(resource).getFileName()));
         }
     }

@@ -2,12 +2,12 @@ package io.nonet.digitalocean.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.CacheFolder;
-import io.nonet.digitalocean.setup.DownloadedPrograms;
-import io.nonet.digitalocean.setup.MachineSetUp;
-import io.nonet.digitalocean.setup.MachineSetUp.Programs;
-import io.nonet.digitalocean.setup.UploadedPrograms;
-import io.nonet.digitalocean.setup.UploadedPrograms.ProgramSource;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.digitalocean.internal.setup.DownloadedPrograms;
+import io.nonet.digitalocean.internal.setup.MachineSetUp;
+import io.nonet.digitalocean.internal.setup.MachineSetUp.Programs;
+import io.nonet.digitalocean.internal.setup.UploadedPrograms;
+import io.nonet.digitalocean.internal.setup.UploadedPrograms.ProgramSource;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.nio.file.Path;

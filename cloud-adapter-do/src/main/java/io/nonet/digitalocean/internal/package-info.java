@@ -1,4 +1,4 @@
-/** What the launches of commands and of tests share. It may change in any release. */
+/** Launches clusters on DigitalOcean droplets, finds them again, and removes them. */
 @NullMarked
 package io.nonet.digitalocean.internal;
 

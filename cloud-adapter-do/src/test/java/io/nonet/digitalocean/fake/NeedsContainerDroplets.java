@@ -1,6 +1,6 @@
 package io.nonet.digitalocean.fake;
 
-import io.nonet.docker.EngineConnection;
+import io.nonet.docker.internal.EngineConnection;
 import java.util.List;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;

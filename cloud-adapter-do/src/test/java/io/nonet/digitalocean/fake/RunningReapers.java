@@ -12,7 +12,8 @@ public final class RunningReapers {
     /** @param folder has the test's own cache */
     public static List<ProcessHandle> in(Path folder) {
         return ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(" io.nonet.digitalocean.Reaper "))
+                .filter(process ->
+                        process.info().commandLine().orElse("").contains(" io.nonet.digitalocean.internal.Reaper "))
                 .filter(process -> worksIn(process, folder))
                 .toList();
     }

@@ -1,6 +1,6 @@
 package io.nonet.digitalocean.fake;
 
-import io.nonet.digitalocean.api.Pauses;
+import io.nonet.digitalocean.internal.api.Pauses;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.nonet.client.consul;
 
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.ApiRequest;
-import io.nonet.client.GoDuration;
+import io.nonet.client.internal.GoDuration;
 import java.time.Duration;
 import java.util.List;
 

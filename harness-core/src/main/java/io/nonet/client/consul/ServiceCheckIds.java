@@ -2,7 +2,7 @@ package io.nonet.client.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.StdConverter;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 
 /** Converts the service checks of a Consul session from and to JSON. Consul uses an object for each of them, but a plain ID for a node check. */
 final class ServiceCheckIds {

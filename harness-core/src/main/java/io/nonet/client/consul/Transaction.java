@@ -3,7 +3,7 @@ package io.nonet.client.consul;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.internal.MayBeAbsent;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.nonet.client.GoDuration;
 import io.nonet.client.Member;
 import io.nonet.client.RaftStatistics;
+import io.nonet.client.internal.GoDuration;
 import io.nonet.client.internal.MayBeAbsent;
 import java.time.Duration;
 import java.util.Map;

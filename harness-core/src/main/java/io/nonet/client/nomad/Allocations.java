@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiRequest;
 import io.nonet.client.HttpApi;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashMap;

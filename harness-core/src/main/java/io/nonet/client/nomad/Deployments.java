@@ -2,7 +2,7 @@ package io.nonet.client.nomad;
 
 import io.nonet.client.ApiRequest;
 import io.nonet.client.HttpApi;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.internal.MayBeAbsent;
 import java.time.Instant;
 import java.util.List;

@@ -4,7 +4,7 @@ import static io.nonet.client.internal.JsonNodes.forEachField;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

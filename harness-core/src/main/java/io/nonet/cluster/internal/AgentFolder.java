@@ -1,6 +1,6 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentText;

@@ -2,8 +2,8 @@ package io.nonet.cluster.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.GoDuration;
-import io.nonet.client.Json;
+import io.nonet.client.internal.GoDuration;
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.topology.Agent;
 import java.math.BigDecimal;

@@ -3,7 +3,7 @@ package io.nonet.cluster.internal;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.topology.internal.VaultAccess;
 import java.math.BigInteger;

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Info;
-import io.nonet.docker.EngineConnection;
 import java.io.IOException;
 
 /** The processors and memory that the Docker engine has for all containers. Docker Desktop's engine has less than its host. */

@@ -10,7 +10,6 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.docker.EngineConnection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;

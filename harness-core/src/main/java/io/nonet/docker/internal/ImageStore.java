@@ -9,7 +9,6 @@ import com.github.dockerjava.api.exception.DockerException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import io.nonet.docker.EngineConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.nonet.docker.internal;
 
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

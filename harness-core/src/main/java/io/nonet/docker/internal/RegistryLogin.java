@@ -3,7 +3,7 @@ package io.nonet.docker.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import java.util.Base64;
 
 /** The credentials for a Docker registry. Parts that the registry does not need are empty. */

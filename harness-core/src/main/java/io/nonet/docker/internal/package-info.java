@@ -1,4 +1,4 @@
-/** Images of this host's engine, and their way to the engines of machines. It may change in any release. */
+/** Runs the machines of clusters as containers of a Docker engine. */
 @NullMarked
 package io.nonet.docker.internal;
 

@@ -2,9 +2,6 @@ package io.nonet.observe.internal;
 
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observations;
-import io.nonet.observe.OwnerOnly;
-import io.nonet.observe.RunFileException;
-import io.nonet.observe.RunFileReader;
 import io.nonet.observe.TimedObservation;
 import java.io.File;
 import java.io.IOException;

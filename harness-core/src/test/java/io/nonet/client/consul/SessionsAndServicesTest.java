@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
 import io.nonet.client.TestingAgent;
 import io.nonet.client.UnexpectedAnswerException;
+import io.nonet.client.internal.Json;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
-import io.nonet.client.Json;
 import io.nonet.client.TestingAgent;
 import io.nonet.client.UnexpectedAnswerException;
+import io.nonet.client.internal.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.topology.Agent;
 import java.io.IOException;
 import java.time.Duration;

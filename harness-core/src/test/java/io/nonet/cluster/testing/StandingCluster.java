@@ -1,18 +1,18 @@
 package io.nonet.cluster.testing;
 
-import io.nonet.cluster.Access;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.ProvisionedCluster;
+import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.observe.Timeline;
-import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.pki.ClusterSecrets;
+import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;

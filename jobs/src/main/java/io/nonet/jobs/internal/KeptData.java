@@ -2,7 +2,7 @@ package io.nonet.jobs.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.internal.ClusterDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -20,6 +20,7 @@ import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.observe.internal.NoteType;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;

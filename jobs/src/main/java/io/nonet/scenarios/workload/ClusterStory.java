@@ -12,6 +12,7 @@ import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.operator.Operator;
+import io.nonet.scenarios.workload.internal.ShippedJobFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;

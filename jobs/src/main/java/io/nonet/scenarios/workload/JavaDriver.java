@@ -3,7 +3,7 @@ package io.nonet.scenarios.workload;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation;

@@ -14,7 +14,7 @@ public final class JobFileException extends RuntimeException {
     private transient @Nullable String withValues;
     private transient @Nullable Obstacle obstacle;
 
-    JobFileException(String message, Throwable cause) {
+    public JobFileException(String message, Throwable cause) {
         super(message, cause);
     }
 

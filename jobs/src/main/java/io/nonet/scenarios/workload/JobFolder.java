@@ -3,10 +3,10 @@ package io.nonet.scenarios.workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.FileArchive;
 import io.nonet.jobs.internal.outline.FileScope;
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

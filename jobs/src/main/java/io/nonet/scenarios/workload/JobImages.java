@@ -21,6 +21,8 @@ import io.nonet.jobs.internal.model.Variables;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
+import io.nonet.scenarios.workload.internal.DockerLogin;
+import io.nonet.scenarios.workload.internal.EnvoyImages;
 import io.nonet.topology.Driver;
 import java.util.HashMap;
 import java.util.HashSet;

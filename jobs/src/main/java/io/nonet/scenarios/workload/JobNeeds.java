@@ -4,6 +4,7 @@ import io.nonet.client.nomad.Namespaces;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.Mounts;
+import io.nonet.scenarios.workload.internal.ValuesFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -4,15 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.junit.Story;
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
+import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.scenarios.workload.internal.ParserLimits;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.HashMap;
@@ -123,7 +125,7 @@ public final class JobParser {
     }
 
     /** The environment variables {@code NOMAD_VAR_…}; they apply only to a file that was read. */
-    Map<String, String> environment() {
+    public Map<String, String> environment() {
         Map<String, String> found = new HashMap<>(System.getenv());
         found.keySet().removeIf(variable -> file.path().isEmpty() || !variable.startsWith("NOMAD_VAR_"));
         return found;

@@ -5,6 +5,8 @@ import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.scenarios.workload.JobNeeds.Dispatch;
 import io.nonet.scenarios.workload.JobNeeds.Registry;
+import io.nonet.scenarios.workload.internal.DockerLogin;
+import io.nonet.scenarios.workload.internal.ValuesFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

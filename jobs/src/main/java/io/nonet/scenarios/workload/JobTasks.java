@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.nonet.client.ApiException;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Allocations.Output;
 import io.nonet.client.nomad.TaskState;

@@ -2,7 +2,7 @@ package io.nonet.scenarios.workload;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;

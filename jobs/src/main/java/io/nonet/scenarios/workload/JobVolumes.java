@@ -2,13 +2,13 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Mounts;
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;

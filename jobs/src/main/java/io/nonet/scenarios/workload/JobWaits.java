@@ -13,6 +13,7 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
+import io.nonet.scenarios.workload.internal.JobTimes;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

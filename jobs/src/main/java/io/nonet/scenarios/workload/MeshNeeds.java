@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.scenarios.workload.internal.ValuesFile;
 import io.nonet.topology.config.MachineFile;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.observe.internal.NoteType;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;

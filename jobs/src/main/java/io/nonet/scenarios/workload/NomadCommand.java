@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.internal.ValuesFile;
 import io.nonet.topology.config.MachineFile;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.nonet.scenarios.workload;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.consul.ConsulClient;
@@ -18,6 +18,8 @@ import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.workload.internal.LongestGap;
+import io.nonet.scenarios.workload.internal.ProblemAges;
 import io.nonet.topology.internal.VaultServer;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,14 +3,15 @@ package io.nonet.scenarios.workload;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.junit.Story;
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.observe.internal.Notes;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;

@@ -18,6 +18,7 @@ import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;

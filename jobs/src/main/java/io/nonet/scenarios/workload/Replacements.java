@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

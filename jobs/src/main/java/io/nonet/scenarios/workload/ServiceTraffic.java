@@ -4,7 +4,7 @@ import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
@@ -13,6 +13,7 @@ import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceClient.Target;
+import io.nonet.scenarios.workload.internal.Instances;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;

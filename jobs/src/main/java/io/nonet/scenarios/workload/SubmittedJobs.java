@@ -4,7 +4,7 @@ import io.nonet.client.ApiException;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;

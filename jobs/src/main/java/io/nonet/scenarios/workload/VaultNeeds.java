@@ -1,6 +1,7 @@
 package io.nonet.scenarios.workload;
 
 import io.nonet.jobs.internal.vault.Engines;
+import io.nonet.scenarios.workload.internal.ValuesFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;

@@ -9,6 +9,8 @@ import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.workload.internal.Instances;
+import io.nonet.scenarios.workload.internal.ShippedJobFiles;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;

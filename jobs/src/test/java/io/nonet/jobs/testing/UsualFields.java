@@ -3,7 +3,7 @@ package io.nonet.jobs.testing;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 
 /** Completes a prepared answer with the fields that agents always send, so that a test needs to give only those it is about. */
 final class UsualFields {

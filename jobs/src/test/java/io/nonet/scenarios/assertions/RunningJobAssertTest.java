@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.scenarios.workload.RunningJob;
 import java.io.IOException;

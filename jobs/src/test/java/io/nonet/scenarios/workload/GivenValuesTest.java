@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.JobNeeds.Dispatch;
 import io.nonet.scenarios.workload.JobNeeds.Registry;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

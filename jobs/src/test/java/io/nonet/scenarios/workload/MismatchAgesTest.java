@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.workload.NomadConsulComparison.Mismatch;
+import io.nonet.scenarios.workload.internal.ProblemAges;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

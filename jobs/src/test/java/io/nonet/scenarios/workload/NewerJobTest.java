@@ -2,10 +2,10 @@ package io.nonet.scenarios.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.fit.ClusterFit;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.fit.ClusterFit;
 import io.nonet.topology.Topology;
 import java.util.List;
 import org.junit.jupiter.api.Test;

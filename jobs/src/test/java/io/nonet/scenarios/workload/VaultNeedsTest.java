@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal;
 
-import io.nonet.docker.LoneMachine;
+import io.nonet.docker.internal.LoneMachine;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.ReadJob;

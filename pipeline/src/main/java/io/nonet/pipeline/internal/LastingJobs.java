@@ -1,9 +1,10 @@
 package io.nonet.pipeline.internal;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
+import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.RunFolder;
 import io.nonet.pipeline.internal.cluster.JobCluster;
@@ -11,11 +12,10 @@ import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.repository.JobEntry;
-import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.SharedVariables;
+import io.nonet.scenarios.workload.internal.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.LastingStart;

@@ -1,7 +1,8 @@
 package io.nonet.pipeline.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.junit.Story;
@@ -23,8 +24,7 @@ import io.nonet.pipeline.internal.read.Regressions;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.request.ChangeRequest;
-import io.nonet.scenarios.fit.FittedCluster;
-import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;

@@ -7,6 +7,7 @@ import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
 import io.nonet.reports.model.ClusterOutcome.Event;
 import io.nonet.reports.model.ClusterOutcome.Kind;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

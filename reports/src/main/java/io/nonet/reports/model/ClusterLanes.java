@@ -20,6 +20,7 @@ import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.LaneBuilder;
 import io.nonet.reports.model.Lane.LaneGroup;
 import io.nonet.reports.model.Lane.Tone;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

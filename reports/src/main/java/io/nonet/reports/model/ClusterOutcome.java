@@ -4,6 +4,7 @@ import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

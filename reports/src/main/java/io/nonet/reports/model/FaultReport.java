@@ -6,6 +6,7 @@ import io.nonet.observe.Observation.Fault.Affected;
 import io.nonet.observe.Observation.Fault.Sides;
 import io.nonet.reports.model.Lane.LaneBuilder;
 import io.nonet.reports.model.Lane.Tone;
+import io.nonet.reports.model.internal.Words;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -4,9 +4,9 @@ import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observation.MembersChanged;
 import io.nonet.observe.Observation.NodeRegistered;
-import io.nonet.observe.RunFileReader;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.KeptRun;
+import io.nonet.observe.internal.RunFileReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ public final class KeptHistory {
     /**
      * Returns the changes in the order of time, from the end of the launch on.
      *
-     * @throws io.nonet.observe.RunFileException if the run cannot be read
+     * @throws io.nonet.observe.internal.RunFileException if the run cannot be read
      */
     public static List<TimedObservation<?>> read(Path runFile) {
         KeptRun run = KeptRun.of(runFile);

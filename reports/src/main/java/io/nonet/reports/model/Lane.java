@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.LoggedEvent;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

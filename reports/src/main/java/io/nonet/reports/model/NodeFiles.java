@@ -1,6 +1,7 @@
 package io.nonet.reports.model;
 
 import io.nonet.observe.TimedObservation;
+import io.nonet.reports.model.internal.UnusableFolderException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -14,6 +14,7 @@ import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.reports.model.ClusterOutcome.Event;
 import io.nonet.reports.model.ClusterOutcome.Kind;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

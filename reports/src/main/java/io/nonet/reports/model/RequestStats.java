@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.nonet.observe.Observation.Request;
 import io.nonet.reports.model.RequestStats.Counts.Latencies;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

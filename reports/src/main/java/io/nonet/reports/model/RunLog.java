@@ -32,6 +32,8 @@ import io.nonet.observe.Verdict;
 import io.nonet.reports.model.RunReport.Entry;
 import io.nonet.reports.model.RunReport.Entry.Kind;
 import io.nonet.reports.model.RunReport.Failure;
+import io.nonet.reports.model.internal.ProblemWords;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.reports.model.internal.UnusableFolderException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

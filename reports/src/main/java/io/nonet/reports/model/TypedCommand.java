@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.reports.model.internal.Words;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;

@@ -13,6 +13,7 @@ import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RecordedCommand;
+import io.nonet.reports.model.internal.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.TestingRun;
-import io.nonet.reports.html.Page;
+import io.nonet.reports.internal.html.Page;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -21,6 +21,7 @@ import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.TestingRun;
+import io.nonet.reports.model.internal.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

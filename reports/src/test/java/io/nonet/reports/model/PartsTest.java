@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.observe.Observation.RunFinished;
-import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.RunFileEnd;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.Tone;
 import io.nonet.reports.model.RunReport.Ending;
+import io.nonet.reports.model.internal.Words;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

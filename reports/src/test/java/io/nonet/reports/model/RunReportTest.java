@@ -10,6 +10,7 @@ import io.nonet.reports.TestingRun;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.Tone;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
+import io.nonet.reports.model.internal.Words;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.nonet.scenarios.consistency;
 
-import io.nonet.chaos.judge.Judgement;
-import io.nonet.chaos.judge.Ruling;
+import io.nonet.chaos.internal.judge.Judgement;
+import io.nonet.chaos.internal.judge.Ruling;
 import io.nonet.client.consul.Consistency;
 import io.nonet.observe.Observation.Promised;
 import java.util.ArrayList;

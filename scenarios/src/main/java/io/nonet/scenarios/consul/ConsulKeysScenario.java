@@ -2,7 +2,7 @@ package io.nonet.scenarios.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.consul.Answer;
 import io.nonet.client.consul.BlockingQuery;
 import io.nonet.client.consul.ConsulClient;
@@ -10,8 +10,8 @@ import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.KeyValues;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
-import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;

@@ -2,14 +2,14 @@ package io.nonet.scenarios.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.KeyValues;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
-import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;

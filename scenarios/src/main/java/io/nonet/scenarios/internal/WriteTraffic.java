@@ -5,7 +5,7 @@ import static io.nonet.scenarios.workload.Polling.await;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
@@ -19,7 +19,7 @@ import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.JobParser;
-import io.nonet.scenarios.workload.ShippedJobFiles;
+import io.nonet.scenarios.workload.internal.ShippedJobFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.net.ConnectException;

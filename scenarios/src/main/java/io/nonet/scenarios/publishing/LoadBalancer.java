@@ -5,12 +5,12 @@ import static io.nonet.scenarios.workload.Polling.await;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.cluster.Access;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
-import io.nonet.docker.SideContainer;
+import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.docker.internal.SideContainer;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.scenarios.publishing.LoadBalancer.LoadBalancerType;
 import io.nonet.topology.config.MachineFile;

@@ -4,7 +4,7 @@ import static io.nonet.scenarios.workload.Polling.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.docker.BrowserContainer;
+import io.nonet.docker.internal.BrowserContainer;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.Polling;

@@ -2,14 +2,14 @@ package io.nonet.scenarios.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.BrowserCertificate;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.WebInterfaces;
+import io.nonet.cluster.internal.BrowserCertificate;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.WebInterfaces;
 import io.nonet.junit.NonetTest;
-import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;

@@ -3,7 +3,6 @@ package io.nonet.topology.internal;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

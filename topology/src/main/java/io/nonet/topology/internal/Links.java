@@ -3,7 +3,6 @@ package io.nonet.topology.internal;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.topology.Link;
-import io.nonet.topology.ListenedLink;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;

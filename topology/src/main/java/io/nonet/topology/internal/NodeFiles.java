@@ -2,10 +2,8 @@ package io.nonet.topology.internal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
-import io.nonet.topology.ListenedLink;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;

@@ -1,8 +1,6 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
-import io.nonet.topology.LinkTable;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;

@@ -5,6 +5,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.pki.internal.PkiException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

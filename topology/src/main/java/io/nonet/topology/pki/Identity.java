@@ -2,6 +2,7 @@ package io.nonet.topology.pki;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.topology.pki.internal.PkiException;
 import java.io.IOException;
 import java.io.StringReader;
 import org.bouncycastle.openssl.PEMKeyPair;

@@ -2,11 +2,12 @@ package io.nonet.topology.pki;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.Layout;
-import io.nonet.topology.LinkTable;
-import io.nonet.topology.ListenedLink;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.LinkTable;
+import io.nonet.topology.internal.ListenedLink;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;

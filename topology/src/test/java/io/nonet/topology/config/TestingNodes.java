@@ -3,11 +3,11 @@ package io.nonet.topology.config;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.internal.RehearsalFiles;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 
 /** Renders the configuration of nodes in 10.83.7.0/24, and reads JSON. */
-final class TestingNodes {
+public final class TestingNodes {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private TestingNodes() {}
@@ -24,12 +24,12 @@ final class TestingNodes {
         return Addresses.assign(topology, Subnet.parse("10.83.7.0/24"));
     }
 
-    static Rendered files(Topology topology, String name) {
+    public static Rendered files(Topology topology, String name) {
         return new Rendered(topology, topology.node(name));
     }
 
     /** The files of a node, with one gossip key, and with {@code secret-of-NAME} for each token. */
-    record Rendered(Topology topology, NodeSpec node) {
+    public record Rendered(Topology topology, NodeSpec node) {
         Map<String, NodeFiles.Text> all(String gossipKey) {
             return RehearsalFiles.asLaunched(topology).render(node, addresses(topology), new NodeFiles.Secrets() {
                 @Override
@@ -56,7 +56,7 @@ final class TestingNodes {
             return all(gossipKey).get(NodeFiles.NOMAD).content();
         }
 
-        String environment() {
+        public String environment() {
             return text(NodeFiles.ENVIRONMENT);
         }
 
@@ -77,7 +77,7 @@ final class TestingNodes {
                 .build();
     }
 
-    static JsonNode json(String text) {
+    public static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {

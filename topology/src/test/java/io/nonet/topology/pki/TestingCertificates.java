@@ -8,10 +8,10 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 
 /** Reads certificates and keys with the JDK alone, independently of the code that made them. */
-final class TestingCertificates {
+public final class TestingCertificates {
     private TestingCertificates() {}
 
-    static X509Certificate certificate(String pem) {
+    public static X509Certificate certificate(String pem) {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
@@ -21,7 +21,7 @@ final class TestingCertificates {
     }
 
     /** The bytes of a private key, PKCS#8. */
-    static byte[] key(String pem) {
+    public static byte[] key(String pem) {
         return Base64.getMimeDecoder().decode(pem.replaceAll("-----.*-----", ""));
     }
 }

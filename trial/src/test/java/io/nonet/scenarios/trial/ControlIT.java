@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
@@ -16,7 +16,7 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.ShippedJobFiles;
+import io.nonet.scenarios.workload.internal.ShippedJobFiles;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;

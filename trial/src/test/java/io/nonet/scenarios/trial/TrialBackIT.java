@@ -8,7 +8,7 @@ import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.docker.SideContainer;
+import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;

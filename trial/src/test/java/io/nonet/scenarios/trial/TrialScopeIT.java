@@ -19,7 +19,7 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.ShippedJobFiles;
+import io.nonet.scenarios.workload.internal.ShippedJobFiles;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.util.List;

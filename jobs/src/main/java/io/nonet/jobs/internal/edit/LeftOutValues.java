@@ -2,7 +2,7 @@ package io.nonet.jobs.internal.edit;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.topology.internal.HclLexer;
 import io.nonet.topology.internal.HclLexer.Dialect;
 import io.nonet.topology.internal.HclText;

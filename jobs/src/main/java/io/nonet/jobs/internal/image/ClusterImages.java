@@ -5,7 +5,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.ExportException;
 import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.HostImages.Image;

@@ -2,8 +2,8 @@ package io.nonet.jobs.internal.image;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Driver;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;

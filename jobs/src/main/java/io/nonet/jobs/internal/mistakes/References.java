@@ -16,7 +16,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.outline.BlockLines;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.values.Texts;
-import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.VisibleText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -6,7 +6,7 @@ import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;

@@ -3,7 +3,7 @@ package io.nonet.jobs.internal.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.vault;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;

@@ -3,7 +3,7 @@ package io.nonet.jobs.internal.outline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.testing.TestingJob;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.nonet.jobs.internal.refusals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.fit.ClusterFit;
+import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.fit.ClusterFit;
-import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;

@@ -1,21 +1,21 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.jobs.internal.fit.ClusterFit;
+import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.scenarios.fit.ClusterFit;
-import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
-import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.TopologyFile;

@@ -1,16 +1,16 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.cluster.Parallel;
-import io.nonet.docker.LoneMachine;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.docker.internal.LoneMachine;
+import io.nonet.jobs.internal.fit.ClusterFit;
 import io.nonet.pipeline.internal.host.Host;
-import io.nonet.scenarios.fit.ClusterFit;
-import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.AdaptedJob;
-import io.nonet.scenarios.workload.GivenValues;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobParser;
-import io.nonet.scenarios.workload.SharedVariables;
+import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.scenarios.workload.internal.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.run.ParsedJobs;

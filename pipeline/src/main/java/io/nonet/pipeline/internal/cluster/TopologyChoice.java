@@ -17,8 +17,8 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.OFFLINE;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.PLAIN_API;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.VAULT;
 
-import io.nonet.cluster.VersionCheck;
 import io.nonet.cluster.internal.AgentFolder;
+import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;

@@ -1,20 +1,20 @@
 package io.nonet.pipeline.internal.findings;
 
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.observe.FileErrors;
 import io.nonet.observe.Observation;
-import io.nonet.observe.RunFile;
-import io.nonet.observe.RunFileException;
-import io.nonet.observe.RunFileReader;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
+import io.nonet.observe.internal.RunFile;
+import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.internal.RunFileReader;
 import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.reports.RunIndex;
-import io.nonet.reports.model.UnusableFolderException;
+import io.nonet.reports.model.internal.UnusableFolderException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.junit.Story;
@@ -11,9 +12,8 @@ import io.nonet.pipeline.internal.report.JobFinding.Kind;
 import io.nonet.pipeline.internal.report.JobReport;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.Reasons;
-import io.nonet.scenarios.fit.FittedCluster;
-import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;

@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.findings;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.html.Survival;
+import io.nonet.reports.internal.html.Survival;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;

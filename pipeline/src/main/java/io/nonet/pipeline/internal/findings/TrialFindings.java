@@ -8,7 +8,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.repository.Accepted;
-import io.nonet.reports.html.Survival;
+import io.nonet.reports.internal.html.Survival;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.finding.FindingType;

@@ -1,14 +1,14 @@
 package io.nonet.pipeline.internal.host;
 
 import io.nonet.chaos.FaultException;
-import io.nonet.chaos.link.LinkException;
+import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.observe.Judged;
-import io.nonet.observe.RunFileException;
+import io.nonet.observe.internal.RunFileException;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.TopologyException;

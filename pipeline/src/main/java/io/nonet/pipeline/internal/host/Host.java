@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.host;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
 import java.io.File;

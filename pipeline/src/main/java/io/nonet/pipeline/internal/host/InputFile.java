@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.host;
 
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.topology.internal.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.host;
 
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.ShutdownHook;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;

@@ -2,14 +2,14 @@ package io.nonet.pipeline.internal.init;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.junit.Story;
-import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.VisibleText;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
@@ -19,7 +19,7 @@ import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.Render;
-import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;

@@ -6,7 +6,7 @@ import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.pipeline.internal.repository.Accepted;
-import io.nonet.reports.model.ProblemWords;
+import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.pipeline.internal.read.ReadJob;
-import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialRequest;

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.VisibleText;
 import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.Frontend;

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.junit.ReusableCluster;
 import io.nonet.scenarios.workload.AdaptedJob;

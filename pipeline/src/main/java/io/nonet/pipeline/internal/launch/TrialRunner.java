@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.chaos.workload.RepeatedWork;
-import io.nonet.cluster.Parallel;
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.junit.ClusterRun;
@@ -13,9 +13,9 @@ import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StockDifference;
-import io.nonet.observe.RunFileException;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.RunFileException;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.findings.CommandReport;

@@ -15,7 +15,7 @@ import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
-import io.nonet.scenarios.workload.SharedVariables;
+import io.nonet.scenarios.workload.internal.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.git.OldFiles;

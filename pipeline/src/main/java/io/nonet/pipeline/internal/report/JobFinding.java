@@ -2,8 +2,8 @@ package io.nonet.pipeline.internal.report;
 
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.reports.model.ProblemWords;
-import io.nonet.reports.model.Words;
+import io.nonet.reports.model.internal.ProblemWords;
+import io.nonet.reports.model.internal.Words;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.report;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;
-import io.nonet.reports.model.Words;
+import io.nonet.reports.model.internal.Words;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.report;
 
 import io.nonet.pipeline.internal.report.JobReport.Status;
-import io.nonet.reports.machine.JunitXml;
-import io.nonet.reports.model.Words;
+import io.nonet.reports.internal.machine.JunitXml;
+import io.nonet.reports.model.internal.Words;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.report;
 
-import static io.nonet.reports.machine.Markdown.code;
+import static io.nonet.reports.internal.machine.Markdown.code;
 
 import io.nonet.pipeline.internal.report.JobReport.Status;
-import io.nonet.reports.machine.Markdown;
-import io.nonet.reports.model.Words;
+import io.nonet.reports.internal.machine.Markdown;
+import io.nonet.reports.model.internal.Words;
 import java.util.List;
 
 /** Writes a short summary of a repository's jobs in Markdown, for a pull request. */

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.report;
 
-import io.nonet.reports.html.Page;
+import io.nonet.reports.internal.html.Page;
 import java.util.Map;
 
 /** Writes the jobs of a repository as a web page. It links to their runs, and so belongs in the folder of those. */

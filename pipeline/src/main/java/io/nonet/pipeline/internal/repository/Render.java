@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.observe.FileErrors;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.pipeline.internal.terraform.ModuleExcerpt;

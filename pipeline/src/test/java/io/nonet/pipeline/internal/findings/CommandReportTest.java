@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.RunRecord;
+import io.nonet.cluster.internal.RunRecord;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.topology.Topology;

@@ -13,7 +13,7 @@ import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.pipeline.internal.request.TrialKeys;
-import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.git.Git;

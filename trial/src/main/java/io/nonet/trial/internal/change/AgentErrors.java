@@ -4,7 +4,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.AgentChange.Difference;
 import io.nonet.topology.internal.ApiProxy;

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.change;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.EffectiveSettings;

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.change;
 
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Snapshots;
-import io.nonet.cluster.VersionCheck;
+import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.internal.validation.AgentValidation;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.TopologyParts;

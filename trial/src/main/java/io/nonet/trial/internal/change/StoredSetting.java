@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.client.GoDuration;
+import io.nonet.client.internal.GoDuration;
 import io.nonet.cluster.Cluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.internal.AgentChange.Difference;

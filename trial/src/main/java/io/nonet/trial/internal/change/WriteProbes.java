@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.ApiRequest;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.client.Json;
+import io.nonet.client.internal.Json;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.TemplateData;

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
-import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Readiness;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.junit.Story;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterClients;
+import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.InconclusiveException;

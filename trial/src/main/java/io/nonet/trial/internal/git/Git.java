@@ -2,7 +2,7 @@ package io.nonet.trial.internal.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

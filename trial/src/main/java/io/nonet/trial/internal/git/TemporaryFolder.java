@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.git;
 
-import io.nonet.cluster.Owner;
-import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.ShutdownHook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

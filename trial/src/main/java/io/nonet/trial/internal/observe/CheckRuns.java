@@ -2,7 +2,7 @@ package io.nonet.trial.internal.observe;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.junit.Story;

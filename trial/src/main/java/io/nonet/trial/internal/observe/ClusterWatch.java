@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;

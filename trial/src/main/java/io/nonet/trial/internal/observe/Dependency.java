@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.chaos.link.ServiceCatalog;
-import io.nonet.chaos.link.TaskTraffic;
+import io.nonet.chaos.link.internal.ServiceCatalog;
+import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.ServiceBlock;

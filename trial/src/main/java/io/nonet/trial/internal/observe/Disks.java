@@ -2,7 +2,7 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.trial.internal.facts.DataFiles;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Disk;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.topology.NodeSpec;

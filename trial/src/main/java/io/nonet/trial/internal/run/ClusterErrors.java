@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterClients;
+import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;

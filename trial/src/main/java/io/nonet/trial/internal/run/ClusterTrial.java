@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.egress.RefusedCalls;

@@ -12,7 +12,7 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.AdaptedJob;
-import io.nonet.scenarios.workload.GivenValues;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.advice.ServiceAdvice;

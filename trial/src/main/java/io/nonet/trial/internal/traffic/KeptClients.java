@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.trial.internal.round.KeptConnection;
 import java.io.IOException;
 import java.time.Duration;

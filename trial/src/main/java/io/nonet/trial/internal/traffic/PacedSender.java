@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;

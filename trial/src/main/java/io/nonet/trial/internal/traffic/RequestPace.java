@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;

@@ -8,7 +8,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.model.ProblemWords;
+import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.Ending;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.reports.model.ProblemWords;
+import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;

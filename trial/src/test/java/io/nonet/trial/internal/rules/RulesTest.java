@@ -10,7 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.model.ProblemWords;
+import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.BadRelease.Outcome;

@@ -6,7 +6,7 @@ import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.model.ProblemWords;
+import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundJson;

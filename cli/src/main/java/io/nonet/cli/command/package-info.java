@@ -1,5 +1,0 @@
-/** Shared by all commands of {@code nonet}: options, the terminal, exit codes, and the handling of Ctrl-C. */
-@NullMarked
-package io.nonet.cli.command;
-
-import org.jspecify.annotations.NullMarked;

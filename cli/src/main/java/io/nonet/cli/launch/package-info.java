@@ -1,5 +1,0 @@
-/** The launch of clusters, and the commands that list, stop and remove them, such as {@code nonet down}. */
-@NullMarked
-package io.nonet.cli.launch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tries what Nonet relies on with a cluster's versions and this computer, and compares them with the table of facts. */
-@NullMarked
-package io.nonet.cli.selftest;
-
-import org.jspecify.annotations.NullMarked;

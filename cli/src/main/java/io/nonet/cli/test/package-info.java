@@ -1,5 +1,0 @@
-/** Commands that test clusters, judge histories, and write reports: {@code nonet scenario}, {@code nonet torture} and the like. */
-@NullMarked
-package io.nonet.cli.test;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code nonet up}: launches a cluster that stays, and starts the user's jobs in it. */
-@NullMarked
-package io.nonet.cli.up;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package io.nonet.cli.internal.use;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nonet.cli.ReleaseSite;
+import io.nonet.digitalocean.fake.FakePublisher;
+import java.security.SignatureException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.bouncycastle.openpgp.PGPPublicKey;
+import org.junit.jupiter.api.Test;
+
+class PgpKeyTest {
+    private static final FakePublisher PUBLISHER = ReleaseSite.PUBLISHER;
+    private static final byte[] LIST = "0123  consul.zip\n".getBytes(UTF_8);
+
+    private final PgpKey key = new PgpKey(PUBLISHER.key());
+    private final PgpKey hashicorp = new PgpKey(HashicorpReleases.from(Map.of()).key());
+
+    @Test
+    void acceptsAKeyFromAnyBlock() throws SignatureException {
+        new PgpKey(hashicorp.armored() + key.armored()).verify(LIST, PUBLISHER.sign(LIST));
+    }
+
+    @Test
+    void acceptsASignatureThatStartsWithZero() throws SignatureException {
+        // One in 256 does, and a short key signs faster.
+        FakePublisher quick = new FakePublisher(768);
+        int usual = IntStream.range(0, 4)
+                .map(number -> quick.sign(list(number)).length)
+                .max()
+                .orElseThrow();
+        byte[] list = IntStream.iterate(0, number -> number + 1)
+                .mapToObj(PgpKeyTest::list)
+                .filter(one -> quick.sign(one).length < usual)
+                .findFirst()
+                .orElseThrow();
+        new PgpKey(quick.key()).verify(list, quick.sign(list));
+    }
+
+    @Test
+    void refusesAnotherFileAndAnotherKey() {
+        assertThatThrownBy(() -> key.verify(list(1), PUBLISHER.sign(LIST))).isInstanceOf(SignatureException.class);
+        assertThatThrownBy(() -> hashicorp.verify(LIST, PUBLISHER.sign(LIST))).isInstanceOf(SignatureException.class);
+    }
+
+    @Test
+    void refusesEveryPartOfASignature() {
+        byte[] whole = PUBLISHER.sign(LIST);
+        for (int length = 0; length < whole.length; length++) {
+            byte[] part = Arrays.copyOf(whole, length);
+            assertThatThrownBy(() -> key.verify(LIST, part)).isInstanceOf(SignatureException.class);
+        }
+    }
+
+    @Test
+    void refusesAWebPage() {
+        assertThatThrownBy(() -> key.verify(LIST, "<html>Please log in</html>".getBytes(UTF_8)))
+                .hasMessage("the signature is not in OpenPGP's binary format");
+    }
+
+    @Test
+    void readsHashicorpsKeyAndItsThreeSubkeysFromBothBlocks() {
+        assertThat(hashicorp.keys()).hasSize(8);
+        assertThat(hashicorp.keys().stream().map(PGPPublicKey::getKeyID).distinct())
+                .hasSize(4);
+    }
+
+    private static byte[] list(int number) {
+        return Integer.toString(number).getBytes(UTF_8);
+    }
+}

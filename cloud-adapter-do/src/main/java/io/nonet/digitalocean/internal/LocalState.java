@@ -1,0 +1,380 @@
+package io.nonet.digitalocean.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.IgnoredFolder;
+import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.TopologyText;
+import io.nonet.digitalocean.internal.DigitalOcean.NodeDroplet;
+import io.nonet.digitalocean.internal.ssh.OperatorKey;
+import io.nonet.digitalocean.internal.ssh.SshAccess;
+import io.nonet.digitalocean.internal.ssh.SshMachine.Power;
+import io.nonet.observe.internal.FileErrors;
+import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Subnet;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.Addresses;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The files that this computer keeps for a cluster on DigitalOcean, in the cluster's folder: its run and droplets, the SSH key, and
+ * the machines' host keys. Only their owner can read them (0600).
+ *
+ * <p>A cluster is on DigitalOcean if, and only if, its folder contains {@code droplets.json}.
+ *
+ * @param path the cluster's folder, which may also contain other files
+ */
+record LocalState(Path path) {
+    private static final String CLUSTER = "droplets.json";
+    private static final String KEY = "ssh-key";
+    private static final String HOST_KEYS = "known_hosts";
+    private static final String OFF = ".off";
+    private static final String PART = ".part";
+
+    static LocalState of(Path workingDirectory, String cluster) {
+        return new LocalState(ClusterDirectory.of(workingDirectory, cluster).path());
+    }
+
+    /** The state of all clusters on DigitalOcean that were launched from a working directory, by name. */
+    static List<LocalState> all(Path workingDirectory) {
+        Path parent = workingDirectory.toAbsolutePath().normalize().resolve(".nonet");
+        if (!Files.isDirectory(parent)) {
+            return List.of();
+        }
+        try (Stream<Path> folders = Files.list(parent)) {
+            return folders.sorted()
+                    .map(LocalState::new)
+                    .filter(LocalState::exists)
+                    .toList();
+        } catch (IOException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot list " + parent + ": " + FileErrors.reason(e), "Check who owns it.", e);
+        }
+    }
+
+    /** When the runs of a working directory end, as far as their state tells. Leaves out those whose state cannot be read. */
+    static List<RunEnd> ends(Path workingDirectory) {
+        List<RunEnd> ends = new ArrayList<>();
+        for (LocalState state : all(workingDirectory)) {
+            try {
+                state.read().ifPresent(known -> {
+                    Lease lease = known.lease();
+                    Optional<Owner> owner = lease.detached()
+                            ? Optional.empty()
+                            : Optional.of(RunEnd.seenFromHere(lease.owner(), state.text("/lease/mark")));
+                    ends.add(new RunEnd(known.run(), workingDirectory, lease.expires(), owner, Optional.empty(), ""));
+                });
+            } catch (EnvironmentUnusableException unreadable) {
+                // A command that uses the cluster reports that.
+            }
+        }
+        return ends;
+    }
+
+    /** Whether this is the state of that run. */
+    boolean isOf(RunId run) {
+        return text("/run").equals(run.toString());
+    }
+
+    /** One value of the description; empty if it cannot be read. It parses no topology, since a reaper lacks the libraries for that. */
+    private String text(String pointer) {
+        try {
+            return new JsonMapper()
+                    .readTree(Files.readString(path.resolve(CLUSTER)))
+                    .at(pointer)
+                    .asText();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    boolean exists() {
+        return Files.exists(path.resolve(CLUSTER));
+    }
+
+    Path hostKeys() {
+        return path.resolve(HOST_KEYS);
+    }
+
+    Path keyFile() {
+        return path.resolve(KEY);
+    }
+
+    /** The folder where background processes describe the SSH tunnels that they keep open; they end once their files are deleted. */
+    Path tunnelFolder() {
+        // The name that earlier releases use.
+        return path.resolve("ways");
+    }
+
+    /** A node's power switch that keeps a file while it is off, so that no process waits for the machine to answer. */
+    Power recording(NodeSpec node, Power power) {
+        Path off = path.resolve(node.name() + OFF);
+        return new Power() {
+            @Override
+            public void turn(boolean on) {
+                power.turn(on);
+                try {
+                    Files.deleteIfExists(off);
+                    if (!on) {
+                        OwnerOnly.write(off, new byte[0]);
+                    }
+                } catch (IOException e) {
+                    throw EnvironmentUnusableException.unwritable("write in " + path, e);
+                }
+            }
+
+            @Override
+            public boolean isOff() {
+                return Files.exists(off);
+            }
+        };
+    }
+
+    String name() {
+        return requireNonNull(path.getFileName()).toString();
+    }
+
+    /**
+     * Checks that no cluster has this name yet.
+     *
+     * @throws EnvironmentUnusableException if one has; names its run, or the folder with its certificates
+     */
+    void requireFreeName() {
+        Optional<String> holder = read().map(known -> "run " + known.run() + " on DigitalOcean has this name");
+        if (holder.isPresent() || Files.exists(new ClusterDirectory(path).certificate())) {
+            throw new EnvironmentUnusableException(
+                    "The name " + name() + " is in use: "
+                            + holder.orElse("the certificates of another cluster are in " + path) + ".",
+                    "Choose another with --name, or remove that cluster: nonet down --name " + name() + ".");
+        }
+    }
+
+    /**
+     * Creates the files of a new cluster.
+     *
+     * @throws EnvironmentUnusableException if another launch has created a cluster of this name in the meantime
+     */
+    void create(DropletCluster cluster, OperatorKey key) {
+        try {
+            IgnoredFolder.create(path);
+            Path temporary = path.resolve(CLUSTER + "." + cluster.run());
+            OwnerOnly.write(temporary, cluster.json().getBytes(UTF_8));
+            try {
+                // Unlike a move, a link never replaces an existing file.
+                Files.createLink(path.resolve(CLUSTER), temporary);
+            } finally {
+                Files.delete(temporary);
+            }
+            write(key);
+        } catch (FileAlreadyExistsException e) {
+            throw new EnvironmentUnusableException(
+                    "The name " + name() + " is in use: another launch has just begun.",
+                    "Choose another with --name, or wait for it: nonet status --name " + name() + ".",
+                    e);
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unwritable("write in " + path, e);
+        }
+    }
+
+    /** Writes the SSH key; if that fails, the cluster does not exist. */
+    private void write(OperatorKey key) throws IOException {
+        try {
+            // New droplets may have the addresses of an earlier cluster, but not its host keys.
+            Files.deleteIfExists(hostKeys());
+            key.write(keyFile());
+        } catch (IOException e) {
+            Files.delete(path.resolve(CLUSTER));
+            throw e;
+        }
+    }
+
+    /** Replaces the description of the cluster in one atomic step. */
+    void write(DropletCluster cluster) {
+        try {
+            IgnoredFolder.create(path);
+            OwnerOnly.replace(path.resolve(CLUSTER), PART, cluster.json().getBytes(UTF_8));
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unwritable("write in " + path, e);
+        }
+    }
+
+    /**
+     * Reads the description of the cluster; empty if it is not on DigitalOcean.
+     *
+     * @throws EnvironmentUnusableException if the file cannot be read, or is invalid
+     */
+    Optional<DropletCluster> read() {
+        Path file = path.resolve(CLUSTER);
+        try {
+            return Optional.of(DropletCluster.read(Files.readString(file)));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot read " + file + ": " + e.getMessage(),
+                    "You can still remove its droplets: nonet sweep --on digitalocean --older-than 0s --dry-run lists all"
+                            + " runs, and nonet down --on digitalocean --run ID removes one.",
+                    e);
+        }
+    }
+
+    /** Deletes these files, and the folder if it is empty then. */
+    void delete() {
+        try {
+            for (String suffix : List.of(SshAccess.HOST_KEYS_PART, SshAccess.HOST_KEYS_LOCK)) {
+                Files.deleteIfExists(path.resolve(HOST_KEYS + suffix));
+            }
+            for (String file : List.of(KEY, HOST_KEYS, CLUSTER + PART, CLUSTER)) {
+                Files.deleteIfExists(path.resolve(file));
+            }
+            deleteIn(path, "*" + OFF);
+            deleteIn(tunnelFolder(), "*");
+            Files.deleteIfExists(tunnelFolder());
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unremovable(path, e);
+        }
+        new ClusterDirectory(path).deleteIfEmpty();
+    }
+
+    private static void deleteIn(Path folder, String pattern) throws IOException {
+        if (Files.exists(folder)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, pattern)) {
+                for (Path file : files) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
+    /**
+     * The description of a cluster on DigitalOcean, through which one command passes it to the next. It contains no secrets.
+     *
+     * @param hourly the price of all droplets in US dollars an hour
+     * @param range the range of the private network
+     * @param binaries where the droplets get their programs; they download them if the file does not say
+     * @param droplets in node order; empty until they are created
+     * @param complete whether the launch was finished
+     */
+    record DropletCluster(
+            RunId run,
+            String region,
+            BigDecimal hourly,
+            Lease lease,
+            Topology topology,
+            Subnet range,
+            Binaries binaries,
+            List<NodeDroplet> droplets,
+            boolean complete) {
+        private static final JsonMapper JSON = JsonMapper.builder().build();
+
+        DropletCluster withDroplets(List<NodeDroplet> created) {
+            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, created, complete);
+        }
+
+        DropletCluster asComplete() {
+            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, droplets, true);
+        }
+
+        Addresses addresses() {
+            Map<String, String> byNode = new LinkedHashMap<>();
+            droplets.forEach(droplet -> byNode.put(droplet.node().name(), droplet.privateAddress()));
+            return new Addresses(range, byNode);
+        }
+
+        String json() {
+            ObjectNode json = JSON.createObjectNode()
+                    .put("run", run.toString())
+                    .put("region", region)
+                    .put("dollarsAnHour", hourly.toPlainString())
+                    .put("range", range.toString())
+                    .put("binaries", binaries.name().toLowerCase(Locale.ROOT))
+                    .put("complete", complete);
+            json.putObject("lease")
+                    .put("run", lease.run())
+                    .put("owner", lease.owner().toString())
+                    .put("mark", RunEnd.markOf(lease.owner()))
+                    .put("detached", lease.detached())
+                    .put("expires", lease.expires().toString())
+                    .put("directory", lease.directory().toString());
+            json.put("topology", TopologyText.write(topology, new Addresses(range, Map.of())));
+            var array = json.putArray("droplets");
+            droplets.forEach(droplet -> array.addObject()
+                    .put("node", droplet.node().name())
+                    .put("id", droplet.id())
+                    .put("public", droplet.publicAddress())
+                    .put("private", droplet.privateAddress()));
+            return json.toPrettyString() + "\n";
+        }
+
+        /**
+         * Parses the text of {@link #json}.
+         *
+         * @throws IllegalArgumentException if it is invalid
+         */
+        static DropletCluster read(String text) {
+            try {
+                JsonNode json = JSON.readTree(text);
+                RunId run = RunId.parse(json.path("run").asText()).orElseThrow(() -> invalid("run"));
+                JsonNode lease = json.path("lease");
+                Topology topology = TopologyText.read(
+                                run.cluster(), json.path("topology").asText())
+                        .orElseThrow(() -> invalid("topology"));
+                List<NodeDroplet> droplets = new ArrayList<>();
+                for (JsonNode droplet : json.path("droplets")) {
+                    droplets.add(new NodeDroplet(
+                            topology.node(droplet.path("node").asText()),
+                            droplet.path("id").asLong(),
+                            droplet.path("public").asText(),
+                            droplet.path("private").asText()));
+                }
+                return new DropletCluster(
+                        run,
+                        json.path("region").asText(),
+                        new BigDecimal(json.path("dollarsAnHour").asText()),
+                        new Lease(
+                                lease.path("run").asText(),
+                                Owner.parse(lease.path("owner").asText()).orElseThrow(() -> invalid("lease.owner")),
+                                lease.path("detached").asBoolean(),
+                                Instant.parse(lease.path("expires").asText()),
+                                Path.of(lease.path("directory").asText())),
+                        topology,
+                        Subnet.parse(json.path("range").asText()),
+                        json.path("binaries").asText().equals("upload") ? Binaries.UPLOAD : Binaries.DOWNLOAD,
+                        droplets,
+                        json.path("complete").asBoolean());
+            } catch (JsonProcessingException | DateTimeException | TopologyException | NumberFormatException e) {
+                throw new IllegalArgumentException("not a record of a droplet cluster: " + e.getMessage(), e);
+            }
+        }
+
+        private static IllegalArgumentException invalid(String field) {
+            return new IllegalArgumentException(
+                    "not a record of a droplet cluster: " + field + " is missing or invalid");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.nonet.digitalocean.internal.setup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.digitalocean.internal.setup.MachineSetUp.Programs;
+import io.nonet.digitalocean.internal.ssh.SshMachine;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
+import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lets each machine download the official releases, and check them against the publishers' signatures and checksums.
+ *
+ * @param hashicorp the address of HashiCorp's releases, without a slash at the end
+ * @param toxiproxy the address of Toxiproxy's releases, without a slash at the end
+ * @param cni the same for the CNI plugins
+ * @param hashicorpKey the OpenPGP key that signs HashiCorp's lists of checksums, in ASCII armor
+ * @param sums the checksums of Toxiproxy and the CNI plugins, which are not signed
+ */
+public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String hashicorpKey, String sums)
+        implements Programs {
+    public static final String HASHICORP_VARIABLE = "NONET_HASHICORP_URL";
+    public static final String TOXIPROXY_VARIABLE = "NONET_TOXIPROXY_URL";
+
+    private static final URI HASHICORP = URI.create("https://releases.hashicorp.com");
+    private static final URI TOXIPROXY = URI.create("https://github.com/Shopify/toxiproxy/releases/download");
+    private static final URI CNI = URI.create("https://github.com/containernetworking/plugins/releases/download");
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /** Uses the publishers' sites, or the mirrors in environment variables. */
+    public static DownloadedPrograms from(Map<String, String> environment) {
+        return new DownloadedPrograms(
+                mirror(environment, HASHICORP_VARIABLE, HASHICORP),
+                mirror(environment, TOXIPROXY_VARIABLE, TOXIPROXY),
+                mirror(environment, "NONET_CNI_URL", CNI),
+                MachineSetUp.text("hashicorp.asc"),
+                MachineSetUp.text("toxiproxy.sha256") + MachineSetUp.text("cni.sha256"));
+    }
+
+    private static URI mirror(Map<String, String> environment, String variable, URI official) {
+        String given = environment.getOrDefault(variable, "");
+        if (given.isBlank()) {
+            return official;
+        }
+        try {
+            URI mirror = new URI(given.strip().replaceFirst("/+$", ""));
+            if (Set.of("http", "https").contains(String.valueOf(mirror.getScheme())) && mirror.getHost() != null) {
+                return mirror;
+            }
+        } catch (URISyntaxException e) {
+            // Refused below, like an address without a host.
+        }
+        throw new EnvironmentUnusableException(
+                variable + ": expected an address such as " + official + ", found '"
+                        + given.replaceFirst("^(\\s*\\w+://)?.*@", "$1") + "'.",
+                "Correct it, or unset it.");
+    }
+
+    @Override
+    public void install(SshMachine machine, Topology topology) {
+        Versions versions = topology.versions(machine.node());
+        String nomad = machine.node().role().runsNomad() ? versions.nomad() : "";
+        String vault = topology.vaultNode().equals(Optional.of(machine.node())) ? topology.vaultVersion() : "";
+        List<String> arguments = List.of(
+                versions.consul(),
+                nomad,
+                version("TOXIPROXY_VERSION"),
+                hashicorp.toString(),
+                toxiproxy.toString(),
+                vault,
+                sums,
+                machine.node().is(Role.NOMAD_CLIENT) ? version("CNI_VERSION") : "",
+                cni.toString());
+        MachineSetUp.step(
+                machine,
+                "download the agents",
+                LIMIT,
+                MachineSetUp.text("download.sh"),
+                arguments,
+                new ByteArrayInputStream(hashicorpKey.getBytes(UTF_8)));
+    }
+
+    @Override
+    public void add(SshMachine machine, Agent agent, String version) {
+        MachineSetUp.step(
+                machine,
+                "download " + agent.title() + " " + version,
+                LIMIT,
+                MachineSetUp.text("download.sh"),
+                List.of(
+                        agent == Agent.CONSUL ? version : "",
+                        agent == Agent.NOMAD ? version : "",
+                        "",
+                        hashicorp.toString()),
+                new ByteArrayInputStream(hashicorpKey.getBytes(UTF_8)),
+                "Check that this version is released, and repeat the upgrade.");
+    }
+
+    /** The version in the machine image. */
+    private static String version(String name) {
+        String setting = name + "=";
+        return MachineSetUp.text("versions.env")
+                .lines()
+                .filter(line -> line.startsWith(setting))
+                .map(line -> line.substring(setting.length()))
+                .findFirst()
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        "images/versions.env does not set " + name + ".", "Set it there, and build again."));
+    }
+}

@@ -1,0 +1,5 @@
+/** Controls machines over SSH: commands, files, tunnels and power. */
+@NullMarked
+package io.nonet.digitalocean.internal.ssh;
+
+import org.jspecify.annotations.NullMarked;

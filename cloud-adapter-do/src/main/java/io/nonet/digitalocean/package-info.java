@@ -1,5 +1,0 @@
-/** Launches clusters on DigitalOcean droplets, finds them again, and removes them. */
-@NullMarked
-package io.nonet.digitalocean;
-
-import org.jspecify.annotations.NullMarked;

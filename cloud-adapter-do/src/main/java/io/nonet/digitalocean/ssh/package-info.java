@@ -1,5 +1,0 @@
-/** Controls machines over SSH: commands, files, tunnels and power. */
-@NullMarked
-package io.nonet.digitalocean.ssh;
-
-import org.jspecify.annotations.NullMarked;

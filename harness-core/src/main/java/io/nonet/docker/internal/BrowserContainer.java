@@ -1,0 +1,184 @@
+package io.nonet.docker.internal;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Ports;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Listening;
+import io.nonet.topology.config.MachineFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A container with Chromium and ChromeDriver, from the image {@code nonet/browser} that {@code images/build --browser} builds.
+ *
+ * <p>Neither program has authentication, and the browser may hold the operator's certificate. So both listen only inside the container, and
+ * nginx passes on the requests whose path begins with a secret. Its processes run as an ordinary user without capabilities.
+ */
+public final class BrowserContainer implements AutoCloseable {
+    private static final String IMAGE = "nonet/browser:latest";
+    /** The user id from images/browser/Dockerfile. */
+    private static final int USER = 1000;
+
+    /** Docker's default profile forbids user namespaces, which the browser's sandbox needs. */
+    private static final String SECCOMP_PROFILE = "{\"defaultAction\": \"SCMP_ACT_ALLOW\"}";
+
+    private static final String STARTED = "ChromeDriver was started successfully";
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final int GATE_PORT = 9514;
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    /** It logs no request, since its path has the secret. */
+    private static final String GATE = """
+            pid /tmp/nginx.pid;
+            error_log stderr emerg;
+            events {}
+            http {
+              access_log off;
+              client_body_temp_path /tmp/body;
+              proxy_temp_path /tmp/proxy;
+              fastcgi_temp_path /tmp/fastcgi;
+              scgi_temp_path /tmp/scgi;
+              uwsgi_temp_path /tmp/uwsgi;
+              server {
+                listen %d;
+                location / { return 403; }
+                location /%s/ {
+                  proxy_pass http://127.0.0.1:9515/;
+                  proxy_http_version 1.1;
+                  proxy_read_timeout 10m;
+                }
+              }
+            }
+            """;
+
+    private final DockerClient docker;
+    private final SideContainer container;
+    private final String secret;
+    private final Map<Integer, GatewayTunnel> tunnels = new ConcurrentHashMap<>();
+
+    private BrowserContainer(DockerClient docker, SideContainer container, String secret) {
+        this.docker = docker;
+        this.container = container;
+        this.secret = secret;
+    }
+
+    /**
+     * Starts a container and returns once ChromeDriver listens; a WebDriver client then starts the browser. Close it after use; it is
+     * also removed with the cluster.
+     *
+     * @param cluster the name of the cluster that it belongs to; any unused name if there is none
+     * @param name the container's name, unique in the cluster
+     * @param files in {@code /etc/browser}, as {@code images/browser/rootfs/usr/local/lib/nonet/browser} reads them
+     * @throws EnvironmentUnusableException if the image is missing, or the container does not start
+     */
+    public static BrowserContainer start(String cluster, String name, List<MachineFile> files) {
+        DockerClient docker = EngineConnection.open();
+        requireImage(docker);
+        ExposedPort gate = ExposedPort.tcp(GATE_PORT);
+        HostConfig host = HostConfig.newHostConfig()
+                .withPortBindings(new PortBinding(Ports.Binding.bindIp(LOOPBACK), gate))
+                .withCapDrop(Capability.ALL)
+                .withSecurityOpts(List.of("no-new-privileges", "seccomp=" + SECCOMP_PROFILE));
+        var container = SideContainer.create(docker, cluster, name, IMAGE, creating -> creating.withExposedPorts(gate)
+                .withHostConfig(host));
+        BrowserContainer browser =
+                new BrowserContainer(docker, container, UUID.randomUUID().toString());
+        List<MachineFile> all = new ArrayList<>(files);
+        all.add(new MachineFile("/etc/browser/nginx.conf", GATE.formatted(GATE_PORT, browser.secret), 0600));
+        container.startWith(all, USER, () -> container.log().contains(STARTED) && Listening.at(browser.driver()));
+        return browser;
+    }
+
+    private static void requireImage(DockerClient docker) {
+        try {
+            docker.inspectImageCmd(IMAGE).exec();
+        } catch (NotFoundException e) {
+            throw new EnvironmentUnusableException(
+                    "The engine has no image " + IMAGE + ", which contains the browser for the web interfaces.",
+                    "Run images/build --browser (a minute, once).",
+                    e);
+        }
+    }
+
+    /** The address of ChromeDriver, for WebDriver clients on this host. Its path is a secret. */
+    public URI driver() {
+        return URI.create(
+                "http://" + LOOPBACK + ":" + container.address(GATE_PORT).getPort() + "/" + secret);
+    }
+
+    /**
+     * Lets the browser reach a page on 127.0.0.1 of this host, at the same address. Safe to repeat.
+     *
+     * @throws EnvironmentUnusableException if the container does not take that port
+     */
+    public void allow(URI page) {
+        tunnels.computeIfAbsent(page.getPort(), port -> {
+            try {
+                return tunnel(port);
+            } catch (IOException | DockerException e) {
+                throw new EnvironmentUnusableException(
+                        "The browser cannot reach port " + port + " of this computer: " + e.getMessage() + ".",
+                        "Run images/build --browser, and try again.",
+                        e);
+            }
+        });
+    }
+
+    private GatewayTunnel tunnel(int port) throws IOException {
+        String exec = docker.execCreateCmd(container.networkName())
+                .withCmd("perl", "-e", GatewayTunnel.SCRIPT, LOOPBACK, Integer.toString(port))
+                .withAttachStdin(true)
+                .withAttachStdout(true)
+                .exec()
+                .getId();
+        Pipe pipe = Pipe.open();
+        GatewayTunnel tunnel = new GatewayTunnel(
+                "port " + port,
+                Channels.newOutputStream(pipe.sink()),
+                () -> new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port));
+        docker.execStartCmd(exec).withStdIn(tunnel.input(pipe)).exec(new ResultCallback.Adapter<Frame>() {
+            @Override
+            public void onNext(Frame frame) {
+                tunnel.receive(frame.getPayload());
+            }
+
+            @Override
+            public void close() throws IOException {
+                try (tunnel) {
+                    super.close();
+                }
+            }
+        });
+        tunnel.listen(LIMIT);
+        return tunnel;
+    }
+
+    public String log() {
+        return container.log();
+    }
+
+    /** Kills and removes the container. Safe to repeat. */
+    @Override
+    public void close() {
+        tunnels.values().forEach(GatewayTunnel::close);
+        container.close();
+    }
+}

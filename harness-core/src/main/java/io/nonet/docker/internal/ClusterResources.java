@@ -1,0 +1,269 @@
+package io.nonet.docker.internal;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectVolumeResponse;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Network;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.TopologyText;
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Addresses;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The containers, volumes and networks of one cluster. They are found by their labels. */
+record ClusterResources(
+        String cluster, List<Container> containers, List<InspectVolumeResponse> volumes, List<Network> networks) {
+    /** Containers can appear again after a removal: another call may still be creating or removing them. */
+    private static final int ROUNDS = 5;
+    /** How many containers to remove at a time. Docker 20.10 can deadlock when many leave a network at once; more are not faster. */
+    private static final int PARALLEL = 3;
+
+    private static final int CGROUPS_SECONDS = 20;
+    /** {@code $0} is the cluster. {@code $1} is the number of seconds to wait for killed processes to leave their cgroups. */
+    private static final String REMOVE_CGROUPS = """
+            deadline=$(($(date +%s) + $1))
+            groups() { find /sys/fs/cgroup -maxdepth 3 -path "*/nonet/$0"; }
+            while :; do
+                {
+                    groups | while read -r group; do find $group -depth -type d -exec rmdir {} +; done
+                    find /sys/fs/cgroup -maxdepth 2 -name nonet -exec rmdir {} +
+                } 2>/dev/null
+                [ -n "$(groups)" ] || exit 0
+                [ $(date +%s) -lt $deadline ] || exit 1
+                sleep 0.1
+            done
+            """;
+
+    /** Finds the resources of all clusters, ordered by name. */
+    static List<ClusterResources> findAll(DockerClient docker) {
+        return withLabel(docker, "", Labels.CLUSTER).byCluster();
+    }
+
+    /** Returns the resources that belong to a cluster, ordered by its name. */
+    List<ClusterResources> byCluster() {
+        return values(Labels.CLUSTER).sorted().map(this::ofCluster).toList();
+    }
+
+    /** Returns the values of the label {@link Labels#PROCESS}. */
+    List<String> marks() {
+        return values(Labels.PROCESS).toList();
+    }
+
+    private Stream<String> values(String label) {
+        return labels().flatMap(labels -> Stream.ofNullable(labels.get(label))).distinct();
+    }
+
+    Optional<Lease> lease() {
+        return labels().flatMap(labels -> Labels.lease(labels).stream()).findFirst();
+    }
+
+    /** Finds the resources of one cluster; the lists are empty if there is no such cluster. */
+    static ClusterResources find(DockerClient docker, String cluster) {
+        return withLabel(docker, cluster, Labels.CLUSTER + "=" + cluster);
+    }
+
+    static ClusterResources withLabel(DockerClient docker, String cluster, String label) {
+        List<String> filter = List.of(label);
+        var containers = docker.listContainersCmd().withShowAll(true).withLabelFilter(filter);
+        var volumes = docker.listVolumesCmd().withFilter("label", filter);
+        var networks = docker.listNetworksCmd().withFilter("label", filter);
+        try {
+            List<InspectVolumeResponse> found = volumes.exec().getVolumes();
+            return new ClusterResources(cluster, containers.exec(), found == null ? List.of() : found, networks.exec());
+        } catch (DockerException e) {
+            String answer = String.valueOf(e.getMessage()).strip();
+            throw new EnvironmentUnusableException(
+                    "Cannot list Docker resources: " + answer, "Check the engine's log.", e);
+        }
+    }
+
+    private ClusterResources ofCluster(String name) {
+        Predicate<Map<String, String>> own = labels -> name.equals(labels.get(Labels.CLUSTER));
+        return new ClusterResources(
+                name,
+                containers.stream().filter(one -> own.test(one.getLabels())).toList(),
+                volumes.stream().filter(one -> own.test(one.getLabels())).toList(),
+                networks.stream().filter(one -> own.test(one.getLabels())).toList());
+    }
+
+    int count() {
+        return containers.size() + volumes.size() + networks.size();
+    }
+
+    /** The cluster that these resources belong to. Parts of it may be missing. */
+    ProvisionedCluster toCluster(DockerClient docker) {
+        Optional<Topology> topology = topology();
+        return new ProvisionedCluster(
+                cluster,
+                topology,
+                lease().map(Lease::renewed),
+                topology.map(known -> machines(docker, known, addresses().orElseThrow()))
+                        .orElse(List.of()),
+                volumes.stream().anyMatch(volume -> volume.getLabels().containsKey(Labels.COMPLETE)));
+    }
+
+    /** The machines of these containers, in node order. */
+    List<Machine> machines(DockerClient docker, Topology topology, Addresses addresses) {
+        List<Machine> machines = new ArrayList<>();
+        HostPorts reserved = ports();
+        for (NodeSpec node : topology.nodes()) {
+            for (Container container : containers) {
+                if (node.name().equals(container.getLabels().get(Labels.NODE))) {
+                    var ports = new AtomicReference<>(DockerMachine.ports(container));
+                    machines.add(
+                            new DockerMachine(docker, container.getId(), node, addresses.of(node), ports, reserved));
+                }
+            }
+        }
+        return machines;
+    }
+
+    /**
+     * Whether the host's cgroup tree may contain cgroups of Nomad clients: only for clusters without {@link Labels#OWN_CONTROL_GROUPS}.
+     * The clients' containers may already be removed.
+     */
+    private boolean mayHaveHostCgroups() {
+        return labels().noneMatch(labels -> labels.containsKey(Labels.OWN_CONTROL_GROUPS))
+                && (labels().anyMatch(labels -> Role.NOMAD_CLIENT.label().equals(labels.get(Labels.ROLE)))
+                        || topology()
+                                .filter(known -> !known.nomadClients().isEmpty())
+                                .isPresent());
+    }
+
+    Stream<Map<String, String>> labels() {
+        return Stream.of(
+                        containers.stream().map(Container::getLabels),
+                        volumes.stream().map(InspectVolumeResponse::getLabels),
+                        networks.stream().map(Network::getLabels))
+                .flatMap(labels -> labels);
+    }
+
+    /** The id of an image for a helper container: the image of the cluster's containers, else any machine image. */
+    private Optional<String> helperImage(DockerClient docker) {
+        return containers.stream().map(Container::getImageId).findFirst().or(() -> MachineImage.anyId(docker));
+    }
+
+    private Optional<Topology> topology() {
+        return topologyText().flatMap(text -> TopologyText.read(cluster, text));
+    }
+
+    Optional<Addresses> addresses() {
+        return topology().flatMap(known -> topologyText().map(text -> TopologyText.addresses(known, text)));
+    }
+
+    HostPorts ports() {
+        return latestLabels().map(HostPorts::of).orElse(HostPorts.NONE);
+    }
+
+    private Optional<String> topologyText() {
+        return latestLabels().map(labels -> labels.get(Labels.TOPOLOGY));
+    }
+
+    /** Returns the labels of the last change, or else of the launch. */
+    private Optional<Map<String, String>> latestLabels() {
+        return labels().filter(labels -> labels.containsKey(Labels.TOPOLOGY))
+                .max(Comparator.comparingInt(ClusterResources::change));
+    }
+
+    /** How often the nodes were changed. */
+    int changes() {
+        return labels().mapToInt(ClusterResources::change).max().orElse(0);
+    }
+
+    private static int change(Map<String, String> labels) {
+        return Integer.parseInt(labels.getOrDefault(Labels.CHANGE, "0"));
+    }
+
+    /** Removes the container of a node, and the volume that only it has. */
+    void removeNode(DockerClient docker, String node) {
+        String name = MachineContainer.name(cluster, node);
+        containers.stream()
+                .filter(container -> node.equals(container.getLabels().get(Labels.NODE)))
+                .forEach(container -> Removal.ofContainer(docker, container.getId()));
+        volumes.stream()
+                .filter(volume -> volume.getName().equals(name + MachineContainer.ENGINE_VOLUME))
+                .forEach(volume -> Removal.ifPresent(
+                        () -> docker.removeVolumeCmd(volume.getName()).exec()));
+    }
+
+    /** Removes a cluster and returns the number of removed resources. */
+    static int destroy(DockerClient docker, String cluster) {
+        int removed = 0;
+        for (int round = 0; round < ROUNDS; round++) {
+            int now = find(docker, cluster).removeAll(docker);
+            if (now == 0) {
+                return removed;
+            }
+            removed += now;
+        }
+        throw new EnvironmentUnusableException(
+                "New containers of cluster " + cluster + " keep appearing while it is being removed.",
+                "Another process is launching it; stop that process, then run nonet down again.");
+    }
+
+    /** Removes these resources and returns their number. Containers go first, because they use the others. */
+    int removeAll(DockerClient docker) {
+        boolean hostCgroups = mayHaveHostCgroups();
+        Optional<String> image = hostCgroups ? helperImage(docker) : Optional.empty();
+        List<StoreVolume> emptyStores = StoreVolume.emptyIn(docker, containers);
+        Waiting.uninterruptibly(() ->
+                Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId())));
+        emptyStores.forEach(store -> store.remove(docker));
+        image.ifPresent(id -> removeHostCgroups(docker, id));
+        // If this is killed, the mark must still be there for the next launch.
+        volumes.stream()
+                .sorted(Comparator.comparing(volume -> volume.getLabels().containsKey(Labels.TEMPORARY)))
+                .forEach(volume -> Removal.ifPresent(
+                        () -> docker.removeVolumeCmd(volume.getName()).exec()));
+        // The network goes last: if this is interrupted, the next removal needs its topology label to find the cgroups.
+        networks.forEach(network ->
+                Removal.ifPresent(() -> docker.removeNetworkCmd(network.getId()).exec()));
+        if (hostCgroups && image.isEmpty()) {
+            throw cgroupsLeft("may be left, but there is no image to check this with; look in");
+        }
+        return count();
+    }
+
+    /**
+     * Removes the cgroups that a cluster of version 0.1 has in the host's tree, on cgroup v1: they outlive the containers of its Nomad
+     * clients. Newer clusters have none there. Uses a container, so that it also works if the engine is on another host.
+     *
+     * @throws EnvironmentUnusableException if a cgroup cannot be removed in time
+     */
+    private void removeHostCgroups(DockerClient docker, String image) {
+        try (TemporaryContainer container =
+                TemporaryContainer.create(docker, image, settings -> settings.withEntrypoint(
+                                "sh", "-c", REMOVE_CGROUPS, cluster, Integer.toString(CGROUPS_SECONDS / 2))
+                        .withLabels(Map.of(Labels.CLUSTER, cluster))
+                        .withHostConfig(HostConfig.newHostConfig()
+                                .withNetworkMode("none")
+                                .withBinds(Bind.parse("/sys/fs/cgroup:/sys/fs/cgroup"))))) {
+            if (container.run(CGROUPS_SECONDS) != 0) {
+                throw cgroupsLeft("could not be removed from");
+            }
+        }
+    }
+
+    private EnvironmentUnusableException cgroupsLeft(String how) {
+        return new EnvironmentUnusableException(
+                "Cgroups of cluster " + cluster + " " + how + " /sys/fs/cgroup/*/nonet/" + cluster + ".",
+                "End the processes listed in their cgroup.procs, then remove the folders with rmdir, the innermost first.");
+    }
+}

@@ -1,0 +1,354 @@
+package io.nonet.docker.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.ContainerPort;
+import com.github.dockerjava.api.model.NetworkSettings;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.FileArchive;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.config.MachineFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.tools.tar.TarInputStream;
+
+/**
+ * A machine that runs as a container.
+ *
+ * @param ports the ports that are published now on the host's loopback address, by the container's port. Those of a container that an
+ *     earlier release has created change at each start
+ * @param reserved its ports while it is off
+ */
+record DockerMachine(
+        DockerClient docker,
+        String id,
+        NodeSpec node,
+        String address,
+        AtomicReference<Map<Integer, Integer>> ports,
+        HostPorts reserved)
+        implements Machine, InContainer {
+    /** No program listens on this port. Used for ports that are not published. */
+    private static final int CLOSED_PORT = 1;
+
+    /** Static, because all containers run on the same host. */
+    private static final AtomicReference<HostSpeed> HOST_SPEED = new AtomicReference<>(HostSpeed.USUAL);
+
+    private static final List<String> NO_OP = List.of("true");
+
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private static final String SILENCE = "inet nonet_off";
+    private static final int NOT_SILENCED = 111;
+
+    /**
+     * Ends all processes but those without which the container would stop, and lets no packet tell of that. Only a new connection to a
+     * published port gets a reset, whose sequence number is 0, so that callers on the host need not wait for their time limit.
+     */
+    private static final String CUT_POWER = """
+            nft 'table %s {
+                chain arriving { type filter hook prerouting priority -400; policy drop; tcp dport { %s } tcp flags & (syn | ack) == syn accept; }
+                chain leaving { type filter hook postrouting priority 400; policy drop; tcp flags & rst != 0 tcp sequence 0 accept; }
+            }' || exit %d
+            kill -s STOP -- -1
+            "$@"
+            looked=$?
+            spared=" 1 $$ $(pgrep -P 1 -x runsvdir) "
+            cd /proc && for process in [0-9]*; do
+                case $spared in *" $process "*) ;; *) kill -s KILL "$process" 2>/dev/null ;; esac
+            done
+            exit $looked
+            """;
+
+    @Override
+    public HostSpeed hostSpeed() {
+        return requireNonNull(HOST_SPEED.get());
+    }
+
+    @Override
+    public URI consul() {
+        return url("https", Port.CONSUL_HTTPS);
+    }
+
+    @Override
+    public Optional<URI> nomad() {
+        return node.role().runsNomad() ? Optional.of(url("https", Port.NOMAD_HTTPS)) : Optional.empty();
+    }
+
+    @Override
+    public URI vault() {
+        return url("https", Port.VAULT_HTTPS);
+    }
+
+    private URI url(String scheme, Port port) {
+        int published = requireNonNull(ports.get())
+                .getOrDefault(port.number(), reserved.find(node, port.number()).orElse(CLOSED_PORT));
+        return URI.create(scheme + "://127.0.0.1:" + published);
+    }
+
+    @Override
+    public ExecResult exec(Duration limit, List<String> command) {
+        String quoted = "'" + String.join(" ", command) + "'";
+        HostSpeed known = hostSpeed();
+        try {
+            String exec = docker.execCreateCmd(id)
+                    .withCmd(command.toArray(new String[0]))
+                    .withAttachStdout(true)
+                    .withAttachStderr(true)
+                    .exec()
+                    .getId();
+            long start = System.nanoTime();
+            try (ContainerOutput running = docker.execStartCmd(exec).exec(new ContainerOutput())) {
+                boolean ended = running.endsWithin(known.stretch(limit))
+                        || (known.equals(HostSpeed.USUAL)
+                                && !command.equals(NO_OP)
+                                && running.endsWithin(extraTime(limit)));
+                if (!ended) {
+                    throw new MachineException(
+                            node.name(),
+                            quoted + " did not end within " + hostSpeed().words(limit),
+                            new TimeoutException());
+                }
+                HOST_SPEED.accumulateAndGet(
+                        HostSpeed.ofCommand(Duration.ofNanos(System.nanoTime() - start)), HostSpeed::faster);
+                return running.result(docker.inspectExecCmd(exec).exec().getExitCodeLong());
+            }
+        } catch (ConflictException e) {
+            // Docker's answer 409: the container is not running.
+            throw new MachineException(node.name(), "cannot run " + command.get(0) + ": the machine is down", e);
+        } catch (DockerException | EnvironmentUnusableException | IOException e) {
+            throw new MachineException(node.name(), "cannot run " + quoted + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new MachineException(node.name(), "interrupted while it ran " + quoted, e);
+        }
+    }
+
+    /** How much longer to wait for this process's first command if it is late: a command that does nothing shows if the host is slow. */
+    private Duration extraTime(Duration limit) {
+        exec(limit, NO_OP);
+        return hostSpeed().stretch(limit).minus(limit);
+    }
+
+    @Override
+    public void write(List<MachineFile> files) {
+        try (InputStream archive = FileArchive.of(GatewayContainers.admitting(docker, this::cluster, files))) {
+            unpack(docker, id, archive, "/");
+        } catch (DockerException | EnvironmentUnusableException | IOException e) {
+            throw new MachineException(node.name(), "cannot write files: " + e.getMessage(), e);
+        }
+    }
+
+    private String cluster() {
+        return requireNonNull(docker.inspectContainerCmd(id).exec().getConfig().getLabels())
+                .getOrDefault(Labels.CLUSTER, "");
+    }
+
+    @Override
+    public void install(Agent agent, String version) {
+        String folder = "/opt/" + agent.label() + "/" + version;
+        if (exec(LIMIT, List.of("test", "-d", folder)).succeeded()) {
+            return;
+        }
+        // Copied to another folder first, so that an interrupted copy is not taken for the program.
+        String arriving = "/opt/arriving";
+        shell("rm -rf " + arriving + " && mkdir " + arriving);
+        MachineImage.copyProgram(docker, agent, version, folder, id, arriving);
+        shell("mv " + arriving + "/" + version + " " + folder + " && rmdir " + arriving);
+    }
+
+    /** Installs Java from an image, since the cluster may be offline. Below {@code /usr}, which Nomad gives to the chroot of each task. */
+    @Override
+    public void installJava(Consumer<String> progress) {
+        synchronized (DockerMachine.class) {
+            MachineImage.runBuildScript(EngineConnection.find().dockerVariables(), List.of("--java"), progress);
+        }
+        MachineImage.copyFolder(docker, "nonet/java:latest", "/java", id, "/usr/lib");
+        shell("ln -sf /usr/lib/java/bin/java /usr/bin/java");
+    }
+
+    private void shell(String command) {
+        run(LIMIT, "'" + command + "' fails", List.of("sh", "-c", command));
+    }
+
+    @Override
+    public void unpack(InputStream archive, String folder) {
+        exec(Duration.ofSeconds(10), List.of("mkdir", "-p", folder));
+        try {
+            unpack(docker, id, archive, folder);
+        } catch (DockerException | EnvironmentUnusableException e) {
+            throw new MachineException(node.name(), "cannot unpack files in " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Unpacks a tar archive into an existing folder of a container. */
+    static void unpack(DockerClient docker, String container, InputStream archive, String folder) {
+        docker.copyArchiveToContainerCmd(container)
+                .withTarInputStream(archive)
+                .withRemotePath(folder)
+                .exec();
+    }
+
+    @Override
+    public String log(Service service, int lines) {
+        String path = "/var/log/nonet/" + service.label();
+        // The engine returns the folder in a tar archive. After a power cut, svlogd begins a new file.
+        try (var tar =
+                new TarInputStream(docker.copyArchiveFromContainerCmd(id, path).exec())) {
+            Map<String, String> byAge = new TreeMap<>();
+            for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (entry.getName().matches(".*/(@.*|current)")) {
+                    byAge.put(entry.getName(), new String(tar.readAllBytes(), UTF_8));
+                }
+            }
+            List<String> all = byAge.values().stream().flatMap(String::lines).toList();
+            return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
+        } catch (NotFoundException e) {
+            return "";
+        } catch (DockerException | EnvironmentUnusableException | IOException e) {
+            throw new MachineException(node.name(), "cannot read " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public boolean isUp() {
+        return state().filter(
+                        state -> Boolean.TRUE.equals(state.getRunning()) && !Boolean.TRUE.equals(state.getPaused()))
+                .isPresent();
+    }
+
+    /** Whether the container runs. That also holds after {@link #cutPower}. */
+    private boolean hasRunningContainer() {
+        return state().filter(state -> Boolean.TRUE.equals(state.getRunning())).isPresent();
+    }
+
+    /** Empty if the container is gone. */
+    private Optional<InspectContainerResponse.ContainerState> state() {
+        try {
+            InspectContainerResponse container = docker.inspectContainerCmd(id).exec();
+            ports.set(ports(container));
+            return Optional.of(container.getState());
+        } catch (NotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void powerOff() {
+        try {
+            if (hasRunningContainer()) {
+                docker.killContainerCmd(id).exec();
+                docker.waitContainerCmd(id)
+                        .start()
+                        .awaitCompletion(hostSpeed().stretch(LIMIT).toSeconds(), TimeUnit.SECONDS);
+            }
+        } catch (DockerException | EnvironmentUnusableException e) {
+            throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new MachineException(node.name(), "interrupted while it was powered off", e);
+        }
+        // Also updates the ports: the host may give them to another container now.
+        if (hasRunningContainer()) {
+            throw new MachineException(
+                    node.name(),
+                    "is still up after it was killed; waited " + hostSpeed().words(LIMIT));
+        }
+    }
+
+    /** The engine ends all connections through the ports of a container that stops. So the emptied container stays, and is paused. */
+    @Override
+    public Optional<String> cutPower(List<String> lastLook) {
+        String published = requireNonNull(ports.get()).keySet().stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(SILENCE, published, NOT_SILENCED), "sh"));
+        command.addAll(lastLook);
+        ExecResult cut = exec(LIMIT, command);
+        if (cut.exitCode() == NOT_SILENCED) {
+            throw new MachineException(node.name(), "cannot be powered off: nft " + cut.ending());
+        }
+        try {
+            docker.pauseContainerCmd(id).exec();
+        } catch (DockerException | EnvironmentUnusableException e) {
+            throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
+        }
+        return cut.succeeded() ? Optional.of(cut.stdout()) : Optional.empty();
+    }
+
+    @Override
+    public void powerOn() {
+        try {
+            // The process that has cut its power may have been killed before it paused the container.
+            if (!isUp() || exec(LIMIT, List.of("nft", "list table " + SILENCE)).succeeded()) {
+                powerOff();
+                docker.startContainerCmd(id).exec();
+            }
+            // Updates the ports, in case the engine chooses them.
+            isUp();
+        } catch (DockerException | EnvironmentUnusableException e) {
+            throw new MachineException(
+                    node.name(),
+                    "cannot be powered on: " + String.valueOf(e.getMessage()).strip()
+                            + (HostPorts.isTaken(String.valueOf(e.getMessage()))
+                                    ? "\n  What to do: Stop the program that has taken this port; a node keeps its ports."
+                                    : ""),
+                    e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return node.name() + " (container " + id.substring(0, Math.min(12, id.length())) + ", " + address + ")";
+    }
+
+    /** The published ports by the container's port, from an entry in the engine's list of containers. */
+    static Map<Integer, Integer> ports(Container container) {
+        return Arrays.stream(container.getPorts())
+                .filter(port -> port.getPublicPort() != null)
+                .collect(Collectors.toMap(
+                        ContainerPort::getPrivatePort, ContainerPort::getPublicPort, (one, same) -> one));
+    }
+
+    /** The published ports by the container's port, from the engine's details of one container. */
+    static Map<Integer, Integer> ports(InspectContainerResponse container) {
+        Map<Integer, Integer> ports = new HashMap<>();
+        NetworkSettings network = container.getNetworkSettings();
+        if (network != null && network.getPorts() != null) {
+            network.getPorts().getBindings().forEach((exposed, bindings) -> {
+                if (bindings != null && bindings.length > 0) {
+                    ports.put(exposed.getPort(), Integer.valueOf(bindings[0].getHostPortSpec()));
+                }
+            });
+        }
+        return ports;
+    }
+}

@@ -1,0 +1,132 @@
+package io.nonet.docker.internal;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Gateways;
+import io.nonet.cluster.internal.NodeProvisioner;
+import io.nonet.cluster.internal.TopologyText;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Addresses;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Changes the containers of a running cluster. Labels cannot be changed, so each new list of nodes is the label of a new, empty volume. */
+record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
+    @Override
+    public Addresses addresses(String cluster) {
+        return ClusterResources.find(docker, cluster).addresses().orElseThrow();
+    }
+
+    @Override
+    public void check(Topology topology, NodeSpec node) {
+        var unused = MachineImage.id(docker, topology.versions(node));
+    }
+
+    @Override
+    public void record(Topology topology, Addresses addresses) {
+        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        String number = Integer.toString(resources.changes() + 1);
+        Map<String, String> labels = commonLabels(resources);
+        labels.put(Labels.TOPOLOGY, TopologyText.write(topology, addresses));
+        labels.put(Labels.CHANGE, number);
+        try {
+            resources.ports().reserve(topology, () -> HostPorts.reserved(docker), ports -> {
+                labels.put(Labels.PORTS, ports.label());
+                docker.createVolumeCmd()
+                        .withName(topology.name() + "-nodes-" + number)
+                        .withLabels(labels)
+                        .exec();
+            });
+        } catch (DockerException e) {
+            throw refused("record the nodes of cluster " + topology.name(), e);
+        }
+    }
+
+    @Override
+    public Machine create(Topology topology, NodeSpec node, String address, List<MachineFile> files) {
+        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        var container = new MachineContainer(
+                docker, topology, node, address, resources.ports(), Labels.ofNode(commonLabels(resources), node));
+        try {
+            container.create(preflight.get().withheldCapabilities());
+            container.start(any -> GatewayContainers.admitting(docker, topology::name, files));
+        } catch (EnvironmentUnusableException e) {
+            // Without its files it would never start.
+            remove(topology.name(), node);
+            throw e;
+        }
+        return machine(topology.name(), node);
+    }
+
+    @Override
+    public Machine move(String cluster, NodeSpec node) {
+        String container = MachineContainer.name(cluster, node.name());
+        var address =
+                new ContainerNetwork.Ipam().withIpv4Address(addresses(cluster).of(node));
+        try {
+            if (!docker.inspectContainerCmd(container)
+                    .exec()
+                    .getNetworkSettings()
+                    .getNetworks()
+                    .isEmpty()) {
+                docker.disconnectFromNetworkCmd()
+                        .withNetworkId(cluster)
+                        .withContainerId(container)
+                        .exec();
+            }
+            docker.connectToNetworkCmd()
+                    .withNetworkId(cluster)
+                    .withContainerId(container)
+                    .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
+                    .exec();
+        } catch (DockerException e) {
+            throw refused("give " + node.name() + " another address", e);
+        }
+        return machine(cluster, node);
+    }
+
+    @Override
+    public void remove(String cluster, NodeSpec node) {
+        ClusterResources.find(docker, cluster).removeNode(docker, node.name());
+    }
+
+    @Override
+    public Gateway openGateway(Topology topology, String name, int port, Target target) {
+        return new GatewayContainers(docker, topology).open(name, port, target);
+    }
+
+    @Override
+    public void removeGateways(Topology topology) {
+        new GatewayContainers(docker, topology).removeAll();
+    }
+
+    private Machine machine(String cluster, NodeSpec node) {
+        return ClusterResources.find(docker, cluster).toCluster(docker).machines().stream()
+                .filter(machine -> machine.node().equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the labels of the launch, by which the cluster is found and removed. */
+    private static Map<String, String> commonLabels(ClusterResources resources) {
+        Map<String, String> labels = new HashMap<>(resources.networks().get(0).getLabels());
+        labels.remove(Labels.TOPOLOGY);
+        labels.remove(Labels.PORTS);
+        return labels;
+    }
+
+    private static EnvironmentUnusableException refused(String what, DockerException cause) {
+        return new EnvironmentUnusableException(
+                "The engine cannot " + what + ": "
+                        + String.valueOf(cause.getMessage()).strip(),
+                "Check the engine's log, and run the command again.",
+                cause);
+    }
+}

@@ -1,0 +1,527 @@
+package io.nonet.docker.internal;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.Network;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Capability;
+import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.NodeProvisioner;
+import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Place;
+import io.nonet.cluster.internal.Project;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.TopologyText;
+import io.nonet.cluster.internal.VersionCheck;
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.validation.AgentValidation;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Subnet;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
+import io.nonet.topology.Versions;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Addresses;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the machines of clusters as containers of a Docker engine, with a bridge network for each cluster. Thread-safe.
+ *
+ * <p>A launch calls {@link #prepare(Topology, Consumer)} to build the image, {@link #reserve} to check the host and create the network,
+ * {@link #launch} to create and start the containers, and {@link #complete} once the cluster is ready.
+ */
+public final class DockerProvisioner implements Provisioner {
+    private static final Place PLACE = new Place("docker", Set.of(Capability.values()));
+    /** The subnets 10.64.0.0/24 to 10.127.255.0/24: rarely routed, and outside the engine's own address pools. */
+    private static final int SUBNETS = 64 * 256;
+    /** Two simultaneous launches may pick the same free subnet. The engine refuses the second, which then tries the next subnet. */
+    private static final int ATTEMPTS = 8;
+    /** The number of containers that start in parallel. With more, the engine only waits for its own locks. */
+    private static final int PARALLEL = 9;
+
+    private static final String TEMPORARY_VOLUME = "-nonet-temporary";
+
+    private final Set<List<Object>> validated = ConcurrentHashMap.newKeySet();
+
+    private final Map<String, String> extraLabels;
+    private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
+    private final Set<String> preparedVaults = ConcurrentHashMap.newKeySet();
+    private @Nullable EngineConnection connection;
+    private @Nullable DockerClient client;
+
+    private DockerProvisioner(Map<String, String> extraLabels) {
+        this.extraLabels = Map.copyOf(extraLabels);
+    }
+
+    /**
+     * Creates a provisioner for the engine of the {@code docker} command, or else the one that Testcontainers finds. Despite its name, this
+     * does not connect yet. The first call that needs the engine does, and throws {@link EnvironmentUnusableException} if none answers.
+     */
+    public static DockerProvisioner connect() {
+        return connect(Map.of());
+    }
+
+    /** Like {@link #connect()}; the provisioner also adds these labels to everything that it creates. */
+    public static DockerProvisioner connect(Map<String, String> extraLabels) {
+        return new DockerProvisioner(extraLabels);
+    }
+
+    /**
+     * Like {@link #connect()}, and starts Testcontainers' Ryuk on that engine, unless {@code TESTCONTAINERS_RYUK_DISABLED} is true. Ryuk
+     * removes everything that the provisioner creates when this process has ended, even if it was killed.
+     *
+     * @throws EnvironmentUnusableException if no engine answers, or Ryuk cannot be started
+     */
+    public static DockerProvisioner connectWithRyuk() {
+        return connect(Ryuk.start());
+    }
+
+    @Override
+    public Place place() {
+        return PLACE;
+    }
+
+    /**
+     * Starts Docker on this computer if it does not answer. That takes root on Linux, and {@code NONET_INSTALL=yes} in the environment, which
+     * also allows it to install Docker.
+     *
+     * @throws EnvironmentUnusableException if it cannot or may not; says what to do
+     */
+    public void startEngine(Consumer<String> progress) {
+        MachineImage.startEngine(progress);
+    }
+
+    /**
+     * Does what the first launch on a computer needs: it {@linkplain #startEngine starts Docker}, and builds the default machine image. Does
+     * nothing if that image is up to date.
+     *
+     * @param withBrowser whether to build the image of {@link BrowserContainer}, too
+     * @throws EnvironmentUnusableException if that fails, or if an image is missing without {@code NONET_INSTALL=yes}
+     */
+    public void prepareHost(boolean withBrowser, Consumer<String> progress) {
+        if (withBrowser || !preparedImages.contains(Versions.DEFAULT)) {
+            MachineImage.startEngineAndBuild(withBrowser ? List.of("--browser") : List.of(), progress);
+            preparedImages.add(Versions.DEFAULT);
+        }
+    }
+
+    /**
+     * Builds the machine images that a cluster of this topology needs, unless they exist and are up to date. This takes seconds if the
+     * default image exists and only the agents' versions differ, else minutes.
+     *
+     * @param progress gets the lines of the build's output
+     * @throws EnvironmentUnusableException if a build fails; says why, and what to do
+     */
+    @Override
+    public void prepare(Topology topology, Consumer<String> progress) {
+        VersionCheck.requireUsable(topology);
+        for (Versions versions : topology.allVersions()) {
+            if (!preparedImages.contains(versions)) {
+                MachineImage.build(dockerVariables(), versions, progress);
+                preparedImages.add(versions);
+            }
+        }
+        if (topology.vault() && !preparedVaults.contains(topology.vaultVersion())) {
+            new VaultImage(topology.vaultVersion()).build(dockerVariables(), progress);
+            preparedVaults.add(topology.vaultVersion());
+        }
+    }
+
+    /**
+     * Makes your own build of Vault or OpenBao available to clusters.
+     *
+     * @param program built for the engine's platform
+     * @return the {@linkplain Topology#vaultVersion version} that identifies it, which ends with a checksum
+     * @throws EnvironmentUnusableException if it does not run there
+     */
+    public String prepareVault(Path program, Consumer<String> progress) {
+        return VaultImage.of(program, dockerVariables(), progress).version();
+    }
+
+    /**
+     * Builds the machine image with Traefik on top, unless it exists. Returns its name.
+     *
+     * @throws EnvironmentUnusableException if Traefik cannot be downloaded
+     */
+    public String prepareTraefik(Consumer<String> progress) {
+        MachineImage.runBuildScript(dockerVariables(), List.of("--traefik"), progress);
+        return "nonet/traefik:latest";
+    }
+
+    /** Like {@link #copyFromImage}, for the program of a version of Vault that was prepared. */
+    public void copyVault(String version, Path target) {
+        new VaultImage(version).copyProgram(docker(), target);
+    }
+
+    /**
+     * Builds a machine image with your own builds of Consul or Nomad.
+     *
+     * @param programs the folder with the program consul, nomad or both, built for the engine's platform
+     * @return the versions that identify the image; those of your own programs end with a checksum
+     * @throws EnvironmentUnusableException if the build fails; says why, and what to do
+     */
+    public Versions prepare(Path programs, Optional<String> consul, Optional<String> nomad, Consumer<String> progress) {
+        return MachineImage.buildWithOwnPrograms(dockerVariables(), programs, consul, nomad, progress);
+    }
+
+    @Override
+    public Addresses reserve(Topology topology, Lease lease) {
+        preflight().check(topology);
+        if (topology.vault()) {
+            var unused = new VaultImage(topology.vaultVersion()).id(docker());
+        }
+        requireFreeName(topology.name(), lease);
+        Map<String, String> used = usedSubnets();
+        if (topology.subnet().isPresent()) {
+            Subnet wanted = topology.subnet().get();
+            usedBy(wanted, used).ifPresent(other -> {
+                throw subnetInUse(wanted, other);
+            });
+            return createNetwork(topology, wanted, lease).orElseThrow(() -> subnetInUse(wanted, "another network"));
+        }
+        // Begins at a subnet that depends on the name, so different clusters rarely try the same one.
+        int start = Math.floorMod(topology.name().hashCode() * 31, SUBNETS);
+        return IntStream.range(0, SUBNETS)
+                .map(step -> (start + step) % SUBNETS)
+                .mapToObj(n -> Subnet.parse("10." + (64 + n / 256) + "." + n % 256 + ".0/24"))
+                .filter(candidate -> usedBy(candidate, used).isEmpty())
+                .limit(ATTEMPTS)
+                .flatMap(candidate -> createNetwork(topology, candidate, lease).stream())
+                .findFirst()
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        "No free subnet for cluster " + topology.name() + ": the engine refused " + ATTEMPTS
+                                + " subnets.",
+                        "Set subnet: in the topology file, or remove networks that you no longer need."));
+    }
+
+    private void requireFreeName(String cluster, Lease lease) {
+        Map<String, String> label = Map.of(Labels.CLUSTER, cluster);
+        var containers = docker().listContainersCmd().withShowAll(true).withLabelFilter(label);
+        var networks = docker().listNetworksCmd().withNameFilter(cluster);
+        if (!containers.exec().isEmpty()
+                || networks.exec().stream()
+                        .anyMatch(network -> network.getName().equals(cluster))) {
+            throw nameInUse(cluster, lease, null);
+        }
+    }
+
+    /** The subnets of the engine's networks and of this host's interfaces, each with the name of its user. */
+    private Map<String, String> usedSubnets() {
+        Map<String, String> used = new LinkedHashMap<>();
+        for (Network network : docker().listNetworksCmd().exec()) {
+            if (network.getIpam() != null && network.getIpam().getConfig() != null) {
+                network.getIpam()
+                        .getConfig()
+                        .forEach(range -> used.put(String.valueOf(range.getSubnet()), "network " + network.getName()));
+            }
+        }
+        try {
+            for (NetworkInterface card : NetworkInterface.networkInterfaces().toList()) {
+                for (InterfaceAddress address : card.getInterfaceAddresses()) {
+                    used.putIfAbsent(
+                            address.getAddress().getHostAddress() + "/" + address.getNetworkPrefixLength(),
+                            "host interface " + card.getName());
+                }
+            }
+        } catch (SocketException e) {
+            // The interfaces are unknown. The engine refuses a subnet that overlaps.
+        }
+        return used;
+    }
+
+    private static Optional<String> usedBy(Subnet wanted, Map<String, String> used) {
+        return used.entrySet().stream()
+                .filter(entry -> wanted.overlaps(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /** Creates the network, which reserves the cluster's name. Empty if the engine refuses the subnet because it overlaps another. */
+    private Optional<Addresses> createNetwork(Topology topology, Subnet subnet, Lease lease) {
+        Addresses addresses = Addresses.assign(topology, subnet);
+        Map<String, String> labels = labels(topology.name(), lease);
+        labels.put(Labels.TOPOLOGY, TopologyText.write(topology, addresses));
+        var range = new Network.Ipam.Config().withSubnet(subnet.toString()).withGateway(subnet.gateway());
+        try {
+            HostPorts.NONE.reserve(topology, () -> HostPorts.reserved(docker()), ports -> {
+                labels.put(Labels.PORTS, ports.label());
+                docker().createNetworkCmd()
+                        .withName(topology.name())
+                        .withDriver("bridge")
+                        .withCheckDuplicate(true)
+                        .withIpam(new Network.Ipam().withConfig(range))
+                        .withLabels(labels)
+                        .exec();
+            });
+        } catch (DockerException e) {
+            String answer = String.valueOf(e.getMessage());
+            if (answer.contains("overlap")) {
+                return Optional.empty();
+            }
+            if (answer.contains("already exists")) {
+                throw nameInUse(topology.name(), lease, e);
+            }
+            throw new EnvironmentUnusableException(
+                    "The engine cannot create the network " + topology.name() + " (" + subnet + "): " + answer.strip(),
+                    "Check the engine's log, and remove networks that you no longer need.",
+                    e);
+        }
+        markTemporary(topology.name(), lease);
+        return Optional.of(addresses);
+    }
+
+    private void markTemporary(String cluster, Lease lease) {
+        Map<String, String> labels = labels(cluster, lease);
+        labels.put(Labels.TEMPORARY, "true");
+        try {
+            docker().createVolumeCmd()
+                    .withName(cluster + TEMPORARY_VOLUME)
+                    .withLabels(labels)
+                    .exec();
+        } catch (DockerException e) {
+            destroy(cluster);
+            throw new EnvironmentUnusableException(
+                    "The engine cannot create a volume for cluster " + cluster + ": "
+                            + String.valueOf(e.getMessage()).strip(),
+                    "Check the engine's log, and its free disk space.",
+                    e);
+        }
+    }
+
+    @Override
+    public void keep(String cluster) {
+        Removal.ifPresent(
+                () -> docker().removeVolumeCmd(cluster + TEMPORARY_VOLUME).exec());
+    }
+
+    @Override
+    public List<Leftover> leftovers(Path workingDirectory) {
+        return new Leftovers(docker(), workingDirectory, Path.of(System.getProperty("java.io.tmpdir"))).find();
+    }
+
+    private EnvironmentUnusableException nameInUse(String cluster, Lease lease, @Nullable Throwable cause) {
+        Optional<ProvisionedCluster> holder = find(cluster);
+        Project project = new Project(lease.directory().resolve("../.."));
+        String problem = "The name " + cluster + " is in use";
+        if (holder.flatMap(project::own).isPresent()) {
+            return new EnvironmentUnusableException(
+                    problem + " by a cluster of this project.",
+                    "Choose another with --name, or remove that cluster: nonet down --name " + cluster + ".",
+                    cause);
+        }
+        return new EnvironmentUnusableException(
+                problem + holder.map(other -> ". " + Project.ownerOf(other)).orElse(" by a network of the engine."),
+                "Choose another with --name.",
+                cause);
+    }
+
+    private static EnvironmentUnusableException subnetInUse(Subnet subnet, String other) {
+        return new EnvironmentUnusableException(
+                "The subnet " + subnet + " is in use by " + other + ".",
+                "Set another subnet: in the topology file, or leave it out, and Nonet picks a free one.");
+    }
+
+    @Override
+    public List<Machine> launch(
+            Topology topology,
+            Addresses addresses,
+            Lease lease,
+            Function<NodeSpec, List<MachineFile>> files,
+            Consumer<NodeSpec> started) {
+        List<String> withheld = preflight().withheldCapabilities();
+        HostPorts ports = ClusterResources.find(docker(), topology.name()).ports();
+        // Servers come first, so that they elect a leader while clients are created. If this fails, it throws once no
+        // call is in progress any more, so that a removal finds all containers.
+        Waiting.uninterruptibly(() -> Parallel.forEach(PARALLEL, topology.nodes(), node -> {
+            Map<String, String> labels = Labels.ofNode(labels(topology.name(), lease), node);
+            var container = new MachineContainer(docker(), topology, node, addresses.of(node), ports, labels);
+            container.create(withheld);
+            container.start(files);
+            started.accept(node);
+        }));
+        ClusterResources created = ClusterResources.find(docker(), topology.name());
+        if (created.count() == 0) {
+            throw new EnvironmentUnusableException(
+                    "The machines of cluster " + topology.name() + " disappeared while they were starting.",
+                    "Another process removes containers here, perhaps nonet sweep; stop it and launch again.");
+        }
+        return created.machines(docker(), topology, addresses);
+    }
+
+    @Override
+    public Optional<NodeProvisioner> nodes() {
+        return Optional.of(new DockerNodes(docker(), this::preflight));
+    }
+
+    @Override
+    public void complete(String cluster) {
+        Map<String, String> labels = new LinkedHashMap<>(extraLabels);
+        labels.put(Labels.CLUSTER, cluster);
+        labels.put(Labels.COMPLETE, "true");
+        labels.put(Labels.PROCESS, Owner.mark());
+        docker().createVolumeCmd()
+                .withName(cluster + "-complete")
+                .withLabels(labels)
+                .exec();
+    }
+
+    @Override
+    public Optional<ProvisionedCluster> find(String cluster) {
+        ClusterResources resources = ClusterResources.find(docker(), cluster);
+        return resources.count() == 0 ? Optional.empty() : Optional.of(resources.toCluster(docker()));
+    }
+
+    @Override
+    public List<ProvisionedCluster> list() {
+        return ClusterResources.findAll(docker()).stream()
+                .map(resources -> resources.toCluster(docker()))
+                .toList();
+    }
+
+    @Override
+    public int destroy(String cluster) {
+        return ClusterResources.destroy(docker(), cluster);
+    }
+
+    /** Checks all that a cluster of this topology needs. If this process cannot check the kernel, a temporary container does. */
+    public List<Requirement> requirements(Topology topology) {
+        return preflight().requirementsWithProbe(topology);
+    }
+
+    /** The environment variables that the {@code docker} command needs to use the same engine. */
+    public Map<String, String> dockerVariables() {
+        return connection().dockerVariables();
+    }
+
+    /** The versions of Consul and Nomad for which machine images exist. */
+    public List<Versions> versions() {
+        return MachineImage.versions(docker());
+    }
+
+    /** Warnings about a cluster of this topology on this engine, in sentences. */
+    public List<String> warnings(Topology topology) {
+        return preflight().warnings(topology);
+    }
+
+    /**
+     * The id of the machine image for these versions, for the run record.
+     *
+     * @throws EnvironmentUnusableException if there is no such image
+     */
+    public String imageId(Versions versions) {
+        return MachineImage.id(docker(), versions);
+    }
+
+    /**
+     * The architecture of the machine image, such as {@code amd64}; empty if the engine does not report it.
+     *
+     * @throws EnvironmentUnusableException if there is no such image
+     */
+    public String imageArchitecture(Versions versions) {
+        return requireNonNullElse(
+                docker().inspectImageCmd(imageId(versions)).exec().getArch(), "");
+    }
+
+    /**
+     * Starts a machine with these versions that belongs to no cluster.
+     *
+     * @throws EnvironmentUnusableException if there is no such image, or it does not start
+     */
+    public LoneMachine loneMachine(Versions versions) {
+        return LoneMachine.start(docker(), versions);
+    }
+
+    @Override
+    public List<String> validateOnce(Topology topology) {
+        List<String> warnings = new ArrayList<>();
+        for (Versions versions :
+                topology.nodes().stream().map(topology::versions).distinct().toList()) {
+            Optional<List<Object>> files =
+                    TopologyParts.of(topology).like().map(like -> List.of(like.notes(), like.withheld(), versions));
+            if (files.isPresent() && !validated.contains(files.get())) {
+                try (LoneMachine lone = loneMachine(versions)) {
+                    warnings.addAll(AgentValidation.requireAccepted(lone.machine(), versions, topology));
+                }
+                validated.add(files.get());
+            }
+        }
+        return warnings.stream().distinct().toList();
+    }
+
+    /**
+     * Copies a file from the machine image. The target gets mode 0755; after an error it does not exist.
+     *
+     * @throws EnvironmentUnusableException if the image or the file is missing, or writing fails
+     */
+    public void copyFromImage(Versions versions, String path, Path target) {
+        MachineImage.copyFile(docker(), versions, path, target);
+    }
+
+    /** The id of a node's container, for other tools that work with containers. */
+    public String containerId(String cluster, String node) {
+        return ClusterResources.find(docker(), cluster).containers().stream()
+                .filter(container -> node.equals(container.getLabels().get(Labels.NODE)))
+                .map(Container::getId)
+                .findFirst()
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        "Cluster " + cluster + " has no container for node " + node + ".",
+                        "nonet list shows the existing clusters."));
+    }
+
+    /** The engine's name and version, such as {@code Docker 20.10.24 on linux/amd64}. */
+    public String engine() {
+        try {
+            var version = docker().versionCmd().exec();
+            return "Docker " + version.getVersion() + " on " + version.getOperatingSystem() + "/" + version.getArch();
+        } catch (DockerException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot read the version of the Docker engine.", "Check the engine's log.", e);
+        }
+    }
+
+    private Map<String, String> labels(String cluster, Lease lease) {
+        Map<String, String> labels = new LinkedHashMap<>(Labels.of(cluster, lease));
+        labels.put(Labels.PROCESS, Owner.mark());
+        labels.putAll(extraLabels);
+        return labels;
+    }
+
+    private Preflight preflight() {
+        return new Preflight(docker(), connection(), Path.of("/"));
+    }
+
+    /** The client; connects at the first call. */
+    private synchronized DockerClient docker() {
+        if (client == null) {
+            client = connection().connect();
+        }
+        return client;
+    }
+
+    private synchronized EngineConnection connection() {
+        if (connection == null) {
+            connection = EngineConnection.find();
+        }
+        return connection;
+    }
+}

@@ -1,0 +1,253 @@
+package io.nonet.docker.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.StreamType;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Gateways;
+import io.nonet.cluster.internal.Gateways.Gateway;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.topology.Topology;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.internal.Egress;
+import io.nonet.topology.internal.Links;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.tools.tar.TarInputStream;
+
+/**
+ * The {@link Gateways} of a cluster on Docker. Each is a container that runs {@code gateway.pl}, and talks to this process through the
+ * engine's API. So it needs no route to the host, which Docker Desktop and a listener on 127.0.0.1 do not offer.
+ */
+record GatewayContainers(DockerClient docker, Topology topology) {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    /** Containers often start with a limit of 1024 open files. {@code $0} is the script, {@code $1} its port. */
+    private static final String START =
+            "ulimit -n 65536 2>/dev/null || ulimit -n $(ulimit -Hn); exec perl -e \"$0\" 0.0.0.0 \"$1\"";
+
+    /** A node loads this file at each start of its service {@code link}. */
+    private static final String RULES = "/etc/nonet/link/rules.nft";
+
+    private static final String MARK = " # exposed";
+
+    /**
+     * Replaces the marked lines of the file {@code $0} by {@code $1}, and their elements in one transaction. Only an element that exists
+     * can be deleted, so it adds the old ones first. A new machine may still be loading the file.
+     */
+    private static final String ADMIT = """
+            set -e
+            until [ -e %1$s ]; do sleep 0.1; done
+            old=$(grep '%2$s$' "$0" || true)
+            { grep -v '%2$s$' "$0"; printf %%s "$1"; } >"$0.new"
+            mv "$0.new" "$0"
+            { echo "$old"; echo "$old" | sed 's/^add/delete/'; echo "$1"; } | nft -f -
+            """.formatted(Links.STARTED, MARK);
+
+    Gateway open(String name, int port, Gateways.Target target) {
+        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        String address = freeAddress(resources);
+        // An interrupt would leave a container whose id is unknown.
+        String id = Waiting.uninterruptibly(() -> create(name, address, port));
+        Queue<String> errors = new ConcurrentLinkedQueue<>();
+        boolean isOpen = false;
+        try {
+            docker.startContainerCmd(id).exec();
+            GatewayTunnel tunnel = attach(id, name, target, errors);
+            tunnel.listen(machines(resources).get(0).hostSpeed().stretch(LIMIT));
+            admit();
+            isOpen = true;
+            return new Gateway(address, tunnel::isOpen);
+        } catch (IOException | DockerException e) {
+            throw failed(name, (e.getMessage() + " " + String.join("", errors)).strip(), e);
+        } finally {
+            if (!isOpen) {
+                Removal.ofContainer(docker, id);
+            }
+        }
+    }
+
+    /** The highest one: nodes and the engine take theirs from below, so no other container gets an address that nodes once admitted. */
+    private String freeAddress(ClusterResources resources) {
+        Addresses addresses = resources.addresses().orElseThrow();
+        Set<String> taken = new HashSet<>(addresses.byNode().values());
+        gateways(resources).forEach(gateway -> taken.add(gateway.getLabels().get(Labels.GATEWAY)));
+        return IntStream.iterate(addresses.subnet().lastHost(), host -> host > 1, host -> host - 1)
+                .mapToObj(addresses.subnet()::address)
+                .filter(address -> !taken.contains(address))
+                .findFirst()
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        "The subnet " + addresses.subnet() + " of cluster " + topology.name()
+                                + " has no free address for an exposed service.",
+                        "Set a larger subnet: in the topology file, or expose fewer services."));
+    }
+
+    private String create(String name, String address, int port) {
+        try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.name(topology.versions()))) {
+            return create.withName(containerName(name))
+                    .withLabels(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address))
+                    .withEntrypoint("sh", "-c", START, GatewayTunnel.SCRIPT, Integer.toString(port))
+                    .withCmd()
+                    .withIpv4Address(address)
+                    // Its input ends with this process, and then the engine removes it.
+                    .withStdinOpen(true)
+                    .withStdInOnce(true)
+                    .withAttachStdin(true)
+                    .withHostConfig(HostConfig.newHostConfig()
+                            .withNetworkMode(topology.name())
+                            .withAutoRemove(true)
+                            .withCapDrop(Capability.ALL)
+                            .withCapAdd(Capability.NET_BIND_SERVICE)
+                            // Its output is the traffic.
+                            .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE)))
+                    .exec()
+                    .getId();
+        } catch (ConflictException e) {
+            throw new IllegalArgumentException(
+                    "Cannot expose " + name + " in cluster " + topology.name() + ": the container "
+                            + containerName(name) + " exists, so another process has exposed this name."
+                            + "\n  What to do: Choose another name, or end that process.",
+                    e);
+        } catch (DockerException e) {
+            throw failed(name, String.valueOf(e.getMessage()).strip(), e);
+        }
+    }
+
+    private GatewayTunnel attach(String id, String name, Gateways.Target target, Queue<String> errors)
+            throws IOException {
+        Pipe pipe = Pipe.open();
+        GatewayTunnel tunnel = new GatewayTunnel(name, Channels.newOutputStream(pipe.sink()), target);
+        docker.attachContainerCmd(id)
+                .withStdIn(tunnel.input(pipe))
+                .withStdOut(true)
+                .withStdErr(true)
+                .withFollowStream(true)
+                .exec(new ResultCallback.Adapter<Frame>() {
+                    @Override
+                    public void onNext(Frame frame) {
+                        if (frame.getStreamType() == StreamType.STDERR) {
+                            errors.add(new String(frame.getPayload(), UTF_8));
+                        } else {
+                            tunnel.receive(frame.getPayload());
+                        }
+                    }
+
+                    @Override
+                    public void close() throws IOException {
+                        Pipe.SourceChannel source = pipe.source();
+                        try (source;
+                                tunnel) {
+                            super.close();
+                        }
+                    }
+                });
+        return tunnel;
+    }
+
+    /** Lets the nodes connect to the gateways that exist, and to no former ones. */
+    private void admit() {
+        if (!Egress.isFiltered(topology)) {
+            return;
+        }
+        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        String lines = admissions(resources);
+        Parallel.forEach(machines(resources), machine -> {
+            if (machine.isUp()) {
+                machine.run(
+                        LIMIT,
+                        "cannot change its rules for exposed services",
+                        List.of("sh", "-c", ADMIT, RULES, lines));
+            } else {
+                machine.write(List.of(new MachineFile(RULES, unmarkedRules(machine), 0644)));
+            }
+        });
+    }
+
+    /** Returns these files of a node, with new packet filter rules that admit the cluster's gateways. Asks the engine only if there are such rules. */
+    static List<MachineFile> admitting(DockerClient docker, Supplier<String> cluster, List<MachineFile> files) {
+        return files.stream()
+                .map(file -> file.path().equals(RULES) && file.content().contains(Egress.TABLE)
+                        ? new MachineFile(
+                                RULES,
+                                file.content() + admissions(ClusterResources.find(docker, cluster.get())),
+                                file.mode())
+                        : file)
+                .toList();
+    }
+
+    private static String admissions(ClusterResources resources) {
+        return gateways(resources)
+                .map(gateway -> "add element " + Egress.TABLE + " nodes { "
+                        + gateway.getLabels().get(Labels.GATEWAY) + " }" + MARK + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** The engine can read the files of a machine that is off. Writing them back marks them anew. */
+    private String unmarkedRules(Machine machine) {
+        String id = ((InContainer) machine).id();
+        try (var archive =
+                new TarInputStream(docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
+            archive.getNextEntry();
+            return new String(archive.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> !line.endsWith(MARK))
+                    .collect(Collectors.joining("\n", "", "\n"));
+        } catch (IOException | DockerException e) {
+            throw new MachineException(machine.node().name(), "cannot read " + RULES + ": " + e.getMessage(), e);
+        }
+    }
+
+    void removeAll() {
+        Parallel.forEach(
+                gateways(ClusterResources.find(docker, topology.name())).toList(),
+                gateway -> Removal.ofContainer(docker, gateway.getId()));
+        admit();
+    }
+
+    private List<Machine> machines(ClusterResources resources) {
+        return resources.machines(docker, topology, resources.addresses().orElseThrow());
+    }
+
+    private static Stream<Container> gateways(ClusterResources resources) {
+        return resources.containers().stream()
+                .filter(container -> container.getLabels().containsKey(Labels.GATEWAY));
+    }
+
+    /** No node's name has a dot. */
+    private String containerName(String name) {
+        return MachineContainer.name(topology.name(), "exposed." + name);
+    }
+
+    private EnvironmentUnusableException failed(String name, String why, Exception cause) {
+        return new EnvironmentUnusableException(
+                "Cannot expose " + name + ": the container " + containerName(name) + " does not run: " + why,
+                "Check the engine's log; nonet doctor checks all requirements.",
+                cause);
+    }
+}

@@ -1,0 +1,463 @@
+package io.nonet.docker.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerClientException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Info;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Release;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.LinuxCapabilities;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks before a launch that the engine and its host have what a cluster needs. Checks the kernel, capabilities and disk space by
+ * reading files if the engine runs as root on this host.
+ *
+ * @param root the root of this host's file system; tests use another folder
+ */
+record Preflight(DockerClient docker, EngineConnection connection, Path root) {
+    private static final String IMAGE = "image";
+    private static final String KERNEL = "kernel";
+    private static final String CAPABILITIES = "capabilities";
+    private static final String DISK = "disk";
+
+    /** Linux's default of {@code gc_thresh3}. */
+    private static final int USUAL_NEIGHBOURS = 1024;
+
+    /** Nine machines write about 0.3 GiB in their first minutes. */
+    private static final long MIN_FREE_BYTES = 1L << 30;
+
+    /** Files that exist only in a container. */
+    private static final List<String> CONTAINER_FILES =
+            List.of(".dockerenv", "run/.containerenv", "var/run/secrets/kubernetes.io");
+
+    private static final String NOT_ON_THIS_HOST = "not checked: the engine does not run directly on this host";
+
+    /** The last line of the script's output. */
+    private static final String DONE = "tried";
+    /** Prints the name of each kernel feature that does not work. */
+    private static final String PROBE = """
+            exec 2>/dev/null
+            echo 'table inet probe { chain c { type nat hook output priority 0; meta l4proto tcp redirect to :1; }; }' |
+                nft -f - || echo nf_tables
+            mount -t tmpfs none /mnt && cd /mnt && mkdir lower upper work all &&
+                mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work none all || echo overlayfs
+            echo %s
+            """.formatted(DONE);
+
+    /**
+     * Checks that a cluster of this topology can be launched. {@link DockerProvisioner#reserve} checks its name and its subnet.
+     *
+     * @throws EnvironmentUnusableException if a requirement is not met; lists all of them
+     */
+    void check(Topology topology) {
+        List<Requirement> missing = requirements(topology).stream()
+                .filter(requirement -> requirement.state() == Requirement.State.MISSING)
+                .toList();
+        if (missing.size() == 1) {
+            throw new EnvironmentUnusableException(
+                    missing.get(0).found(), missing.get(0).remedy());
+        }
+        if (!missing.isEmpty()) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + topology.name() + " cannot be launched on this engine. " + missing.size()
+                            + " problems:"
+                            + missing.stream()
+                                    .map(requirement -> "\n  - " + requirement.found() + " " + requirement.remedy())
+                                    .collect(Collectors.joining()),
+                    "Fix all of them; nonet doctor checks again without launching anything.");
+        }
+    }
+
+    /** Checks all requirements of a cluster of this topology without creating anything. */
+    List<Requirement> requirements(Topology topology) {
+        Info engine = info();
+        boolean hasClients = !topology.nomadClients().isEmpty();
+        boolean needsOverlay = !topology.nomadClients(Driver.DOCKER).isEmpty();
+        Stream<Requirement> ofEngine =
+                Stream.of(image(topology), engineType(engine, hasClients), ports(), controlGroups(engine, hasClients));
+        Stream<Requirement> ofHost = engineProcess()
+                .map(process ->
+                        Stream.of(kernel(engine, needsOverlay), capabilities(topology, process), diskSpace(engine)))
+                .orElseGet(() -> Stream.of(KERNEL, CAPABILITIES, DISK)
+                        .map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
+        return Stream.concat(Stream.concat(ofEngine, ofHost), neighbours(topology).stream())
+                .toList();
+    }
+
+    /** All containers share the kernel's ARP table, in which each node has each other one. Empty if the cluster fits. */
+    private Optional<Requirement> neighbours(Topology topology) {
+        String subject = "ARP table";
+        int nodes = topology.nodes().size();
+        int needed = nodes * (nodes + 3);
+        String setting =
+                engineProcess().isPresent() ? text(root.resolve("proc/sys/net/ipv4/neigh/default/gc_thresh3")) : "";
+        boolean isKnown = setting.matches("\\d{1,10}");
+        long limit = isKnown ? Long.parseLong(setting) : USUAL_NEIGHBOURS;
+        if (needed <= limit) {
+            return Optional.empty();
+        }
+        String problem = nodes + " nodes need about " + needed
+                + " entries in the ARP table of the engine's host, which " + (isKnown ? "holds " : "by default holds ")
+                + limit + ". Beyond that, the kernel drops packets.";
+        String remedy =
+                "Launch fewer nodes, or run this there: sudo sysctl net.ipv4.neigh.default.gc_thresh3=" + 2 * needed;
+        return Optional.of(
+                isKnown
+                        ? Requirement.missing(subject, problem, remedy)
+                        : Requirement.unknown(subject, problem + " " + remedy));
+    }
+
+    /** The {@code /proc} folder of an engine that runs as root on this host; empty for one in a virtual machine or elsewhere. */
+    private Optional<Path> engineProcess() {
+        Path process = root.resolve("proc").resolve(text(root.resolve("var/run/docker.pid")));
+        return connection.isDefaultSocket() && text(process.resolve("comm")).equals("dockerd")
+                ? Optional.of(process)
+                : Optional.empty();
+    }
+
+    /** The text of a file without white space at both ends; empty if it cannot be read. */
+    private static String text(Path file) {
+        try {
+            // Files.readString takes one byte of a sysctl, after which the kernel gives no more.
+            return String.join("\n", Files.readAllLines(file)).strip();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Known problems of a cluster of this topology on this engine that do not prevent its launch. */
+    List<String> warnings(Topology topology) {
+        String mighty = topology.nodes().stream()
+                .filter(node -> node.client().privileged()
+                        || !node.client().capabilities().isEmpty())
+                .map(NodeSpec::name)
+                .collect(Collectors.joining(", "));
+        List<String> warnings = new ArrayList<>(deviceWarnings(topology));
+        neighbours(topology)
+                .filter(table -> table.state() == Requirement.State.UNKNOWN)
+                .ifPresent(table -> warnings.add(table.found()));
+        if (!mighty.isEmpty()) {
+            warnings.add("Tasks on " + mighty + " may be privileged or have further capabilities, as the topology asks."
+                    + " These rights apply to the kernel of the engine's host, so run only jobs that you trust.");
+        }
+        return warnings;
+    }
+
+    private List<String> deviceWarnings(Topology topology) {
+        List<String> affected = topology.nomadClients().stream()
+                .map(node -> topology.versions(node).nomad())
+                .distinct()
+                .filter(nomad -> Release.of(Agent.NOMAD, nomad).losesDevicesOnCgroup2())
+                .toList();
+        // Most clusters are not affected, so this rarely calls the engine.
+        return !affected.isEmpty() && "2".equals(cgroupVersion(info()))
+                ? List.of("On hosts with cgroup v2, as here, Nomad " + String.join(" and ", affected) + " "
+                        + VersionFacts.LOSES_DEVICES.behaviour() + "; fixed in 1.4.11, 1.5.7 and 1.6.0.")
+                : List.of();
+    }
+
+    /** The docker-java of Testcontainers 1.19 has no method for it. */
+    private static @Nullable String cgroupVersion(Info engine) {
+        return (String) engine.getRawValues().get("CgroupVersion");
+    }
+
+    private Info info() {
+        try {
+            return docker.infoCmd().exec();
+        } catch (DockerException e) {
+            String answer = String.valueOf(e.getMessage()).strip();
+            throw new EnvironmentUnusableException(
+                    "docker info fails on the engine at " + connection + ": " + answer, "Check the engine's log.", e);
+        }
+    }
+
+    private Requirement image(Topology topology) {
+        try {
+            List<String> images = topology.allVersions().stream()
+                    .map(versions -> MachineImage.id(docker, versions))
+                    .toList();
+            return Requirement.met(IMAGE, images.get(0));
+        } catch (EnvironmentUnusableException e) {
+            return Requirement.missing(IMAGE, e.problem(), e.remedy());
+        }
+    }
+
+    /** Only Podman reports a version of Buildah. */
+    private static Requirement engineType(Info engine, boolean hasClients) {
+        String subject = "engine type";
+        List<String> options = requireNonNullElse(engine.getSecurityOptions(), List.of());
+        if (engine.getRawValues().containsKey("BuildahVersion")) {
+            return Requirement.missing(
+                    subject,
+                    "The engine is Podman " + engine.getServerVersion() + ", with which Nonet was never tested.",
+                    "Install Docker, and choose it with DOCKER_HOST or docker context use.");
+        }
+        if (options.contains("name=rootless") && hasClients) {
+            return Requirement.missing(
+                    subject,
+                    "The engine is rootless Docker, and Nomad clients do not run in a user namespace.",
+                    "Use a Docker engine that runs as root (docker context use default), or set nomad-clients: 0 in the"
+                            + " topology.");
+        }
+        if (options.contains("name=rootless")) {
+            return Requirement.unknown(
+                    subject, "rootless Docker; clusters without Nomad clients may work on it, but were never tested");
+        }
+        boolean remapped = options.contains("name=userns");
+        return Requirement.met(
+                subject, remapped ? "Docker with userns-remap, which Nonet turns off for its machines" : "Docker");
+    }
+
+    /** Checks that this process can connect to the nodes' ports, which are published on the loopback address of the engine's host. */
+    private Requirement ports() {
+        String subject = "published ports";
+        if (!connection.isOfThisHost()) {
+            return Requirement.missing(
+                    subject,
+                    "The engine at " + connection
+                            + " is not on this host: the nodes' ports are published there, on its loopback"
+                            + " address, and cannot be reached from here.",
+                    "Use an engine of this host. GitLab's service docker:dind is a container of its own: run the job with a"
+                            + " shell executor, or have the runner mount /var/run/docker.sock and use network_mode host.");
+        }
+        // The engine may run in the same container.
+        return CONTAINER_FILES.stream().anyMatch(file -> Files.exists(root.resolve(file))) && !seesBridge()
+                ? Requirement.missing(
+                        subject,
+                        "Nonet runs in a container, and the engine at " + connection
+                                + " outside it: the nodes' ports are"
+                                + " published on that host's loopback address, and cannot be reached from here.",
+                        "Start this container with --network host, or run Nonet on the host itself.")
+                : Requirement.met(subject, "on this host's loopback address");
+    }
+
+    /** Whether this process sees the engine's bridge as a network interface, because both share a network namespace. */
+    private boolean seesBridge() {
+        try {
+            String bridge = docker.inspectNetworkCmd()
+                    .withNetworkId("bridge")
+                    .exec()
+                    .getOptions()
+                    .getOrDefault("com.docker.network.bridge.name", "docker0");
+            return Files.readString(root.resolve("proc/net/dev")).lines().anyMatch(line -> line.strip()
+                    .startsWith(bridge + ":"));
+        } catch (NotFoundException | IOException e) {
+            // Unknown: the engine has no default bridge, or this host does not run Linux.
+            return true;
+        }
+    }
+
+    /** Checks the cgroup controllers, with which Nomad and Docker limit their tasks. The engine reports which ones the kernel has. */
+    private static Requirement controlGroups(Info engine, boolean hasClients) {
+        String subject = "cgroups";
+        String version = cgroupVersion(engine);
+        if (version == null) {
+            return Requirement.missing(
+                    subject,
+                    "Docker " + engine.getServerVersion() + " has no cgroup namespaces, which machines need.",
+                    "Install Docker 20.10 or newer.");
+        }
+        Map<String, Boolean> controllers = new LinkedHashMap<>();
+        controllers.put("cpuset", Boolean.TRUE.equals(engine.getCpuSet()));
+        controllers.put("cpu", Boolean.TRUE.equals(engine.getCpuShares()));
+        controllers.put("memory", Boolean.TRUE.equals(engine.getMemoryLimit()));
+        if (version.equals("2")) {
+            Map<String, Object> info = engine.getRawValues();
+            controllers.put("pids", Boolean.TRUE.equals(info.get("PidsLimit")));
+            // The engine reports this controller only by a warning if it is missing.
+            controllers.put("io", !String.valueOf(info.get("Warnings")).contains("No io.max (rbps) support"));
+        }
+        controllers.values().removeIf(present -> present);
+        Set<String> missing = controllers.keySet();
+        return missing.isEmpty() || !hasClients
+                ? Requirement.met(subject, "version " + version)
+                : Requirement.missing(
+                        subject,
+                        "The engine's host lacks the cgroup controllers " + String.join(", ", missing)
+                                + ", which Nomad clients need.",
+                        missing.contains("memory")
+                                ? "Boot that host with cgroup_enable=memory, or use another."
+                                : "Use a host that makes them available to the engine"
+                                        + " (/sys/fs/cgroup/cgroup.controllers).");
+    }
+
+    private Requirement kernel(Info engine, boolean needsOverlay) {
+        String release = requireNonNullElse(engine.getKernelVersion(), "");
+        Optional<Set<String>> configuration = kernelConfiguration(release);
+        if (configuration.isEmpty()) {
+            return Requirement.unknown(
+                    KERNEL, "not checked: the kernel's build configuration is not readable on this host");
+        }
+        List<String> missing =
+                new ArrayList<>(List.of("CONFIG_NF_TABLES", "CONFIG_NF_TABLES_INET", "CONFIG_NFT_REDIR"));
+        if (needsOverlay) {
+            missing.add("CONFIG_OVERLAY_FS");
+        }
+        missing.removeIf(option -> configuration.get().contains(option + "=y")
+                || configuration.get().contains(option + "=m"));
+        return missing.isEmpty()
+                ? Requirement.met(KERNEL, release + " with " + (needsOverlay ? "nf_tables and overlayfs" : "nf_tables"))
+                : Requirement.missing(
+                        KERNEL,
+                        "The kernel " + release + " was built without " + String.join(", ", missing)
+                                + ": machines need nf_tables, and overlayfs for Nomad's docker driver.",
+                        "Use a host whose kernel has both, such as Debian, Ubuntu or Fedora.");
+    }
+
+    /** The lines of the kernel's build configuration; empty if it is not readable. */
+    private Optional<Set<String>> kernelConfiguration(String release) {
+        for (String file : List.of("proc/config.gz", "boot/config-" + release, "lib/modules/" + release + "/config")) {
+            if (Files.isReadable(root.resolve(file))) {
+                try (InputStream raw = Files.newInputStream(root.resolve(file));
+                        InputStream text = file.endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
+                    return Optional.of(
+                            new String(text.readAllBytes(), UTF_8).lines().collect(Collectors.toSet()));
+                } catch (IOException e) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** @param process the engine's folder in {@code /proc}; its bounding set has the capabilities that it can grant to containers */
+    private static Requirement capabilities(Topology topology, Path process) {
+        List<String> needed = topology.nodes().stream()
+                .flatMap(node -> Components.capabilities(topology, node).stream())
+                .distinct()
+                .toList();
+        Optional<List<String>> withheld = withheld(process);
+        if (withheld.isEmpty()) {
+            return Requirement.unknown(CAPABILITIES, NOT_ON_THIS_HOST);
+        }
+        List<String> missing = needed.stream().filter(withheld.get()::contains).toList();
+        return missing.isEmpty()
+                ? Requirement.met(CAPABILITIES, String.join(", ", needed))
+                : Requirement.missing(
+                        CAPABILITIES,
+                        "The engine cannot grant machines " + String.join(", ", missing)
+                                + ", because it runs without them itself.",
+                        "Start the engine with these capabilities (a container: --privileged), or use another host.");
+    }
+
+    /** The capabilities that the engine cannot grant, such as {@code SYS_RESOURCE}; none if that cannot be seen from here. */
+    List<String> withheldCapabilities() {
+        return engineProcess().flatMap(Preflight::withheld).orElse(List.of());
+    }
+
+    private static Optional<List<String>> withheld(Path process) {
+        List<String> names = LinuxCapabilities.NAMES;
+        return text(process.resolve("status"))
+                .lines()
+                .filter(line -> line.startsWith("CapBnd:"))
+                .map(line -> Long.parseUnsignedLong(line.substring(7).strip(), 16))
+                .findFirst()
+                .map(granted -> IntStream.range(0, names.size())
+                        .filter(bit -> (granted >> bit & 1) == 0)
+                        .mapToObj(bit -> names.get(bit).toUpperCase(Locale.ROOT))
+                        .toList());
+    }
+
+    private static Requirement diskSpace(Info engine) {
+        List<Path> folders = new ArrayList<>();
+        folders.add(Path.of(requireNonNullElse(engine.getDockerRootDir(), "/var/lib/docker")));
+        if (String.valueOf(engine.getDriverStatuses()).contains("io.containerd.snapshotter")) {
+            // Images and containers are there if containerd stores them instead of Docker.
+            folders.add(Path.of("/var/lib/containerd"));
+        }
+        for (Path folder : folders) {
+            long free = freeBytes(folder);
+            if (free < MIN_FREE_BYTES) {
+                return Requirement.missing(
+                        DISK,
+                        "The file system of the engine's folder " + folder + " has " + (free >> 20)
+                                + " MiB left; a cluster needs " + (MIN_FREE_BYTES >> 20) + " MiB.",
+                        "Free disk space: docker system df shows what Docker uses.");
+            }
+        }
+        return Requirement.met(DISK, "at least " + (MIN_FREE_BYTES >> 20) + " MiB free in " + folders.get(0));
+    }
+
+    /** The free bytes of the file system with this folder; {@link Long#MAX_VALUE} if the folder does not exist. */
+    private static long freeBytes(Path folder) {
+        try {
+            return Files.getFileStore(folder).getUsableSpace();
+        } catch (IOException e) {
+            return Long.MAX_VALUE;
+        }
+    }
+
+    /** Like {@link #requirements}, but checks the kernel in a temporary container if this process cannot, and an image exists. */
+    List<Requirement> requirementsWithProbe(Topology topology) {
+        Map<String, Requirement> all = new LinkedHashMap<>();
+        requirements(topology).forEach(requirement -> all.put(requirement.subject(), requirement));
+        Requirement image = requireNonNull(all.get(IMAGE));
+        if (image.state() == Requirement.State.MET
+                && requireNonNull(all.get(KERNEL)).state() == Requirement.State.UNKNOWN) {
+            probe(image.found()).forEach(checked -> all.put(checked.subject(), checked));
+        }
+        return List.copyOf(all.values());
+    }
+
+    /** Checks in a temporary container whether the kernel and the engine support what machines need. */
+    private List<Requirement> probe(String image) {
+        List<String> printed;
+        Topology usual = Topology.nineNodes();
+        NodeSpec client = usual.nomadClients().get(0);
+        HostConfig host = MachineContainer.rights(usual, client).withNetworkMode("none");
+        try (TemporaryContainer container =
+                TemporaryContainer.create(docker, image, settings -> settings.withEntrypoint("sh", "-c", PROBE)
+                        .withHostConfig(host))) {
+            container.run(30);
+            printed = ContainerOutput.log(docker, container.id()).lines().toList();
+        } catch (DockerException | DockerClientException e) {
+            return List.of(Requirement.missing(
+                    CAPABILITIES,
+                    "The engine cannot start a container with the capabilities that machines need, "
+                            + Components.capabilities(usual, client) + ": "
+                            + String.valueOf(e.getMessage()).strip(),
+                    "Use an engine that can grant them; its log has the details."));
+        }
+        if (!printed.contains(DONE)) {
+            return List.of(Requirement.unknown(KERNEL, "the test in a container printed: " + printed));
+        }
+        var missing = printed.stream().filter(line -> !line.equals(DONE)).toList();
+        return List.of(
+                missing.isEmpty()
+                        ? Requirement.met(KERNEL, "nf_tables and overlayfs work in a container")
+                        : Requirement.missing(
+                                KERNEL,
+                                "In a container on the engine's host, " + String.join(" and ", missing)
+                                        + " do not work; machines need nf_tables, and overlayfs for Nomad's docker driver.",
+                                "Use a host whose kernel has both, such as Debian, Ubuntu or Fedora."),
+                Requirement.met(CAPABILITIES, "granted to a container"));
+    }
+}

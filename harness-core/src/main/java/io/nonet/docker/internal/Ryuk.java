@@ -1,0 +1,183 @@
+package io.nonet.docker.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Ports;
+import com.github.dockerjava.api.model.Volume;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Waiting;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.ImageNameSubstitutor;
+import org.testcontainers.utility.TestcontainersConfiguration;
+
+/**
+ * Testcontainers' helper Ryuk, which removes the clusters of test runs that were killed.
+ *
+ * <p>Testcontainers cannot start it for Nonet: it does not follow Docker contexts, so it would find no engine, or watch another one. Its
+ * settings for Ryuk and for the names of images apply.
+ */
+final class Ryuk {
+    private static final String DISABLED = "TESTCONTAINERS_RYUK_DISABLED";
+    private static final String SOCKET_OVERRIDE = "TESTCONTAINERS_DOCKER_SOCKET_OVERRIDE";
+    private static final String USUAL_SOCKET = "/var/run/docker.sock";
+    /** The image, as in {@code RyukContainer} of Testcontainers 2.0.5. */
+    private static final DockerImageName IMAGE = DockerImageName.parse("testcontainers/ryuk:0.14.0");
+
+    private static final int PORT = 8080;
+    /** The time limit for pulling the image of about 10 MB, and again for Ryuk's start, which takes a second. */
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** The connection to Ryuk, which begins to remove once it is closed. So it stays open until this process ends. */
+    private static @Nullable Socket lifeline;
+
+    private Ryuk() {}
+
+    /**
+     * Starts Ryuk once in this process, unless Testcontainers' variable turns it off.
+     *
+     * @return the labels of everything that Ryuk is to remove when this process has ended
+     * @throws EnvironmentUnusableException if Ryuk cannot be started
+     */
+    static synchronized Map<String, String> start() {
+        if (lifeline == null && !Boolean.parseBoolean(System.getenv(DISABLED))) {
+            lifeline = start(EngineConnection.find());
+        }
+        Map<String, String> labels = new HashMap<>(DockerClientFactory.DEFAULT_LABELS);
+        labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
+        return labels;
+    }
+
+    private static Socket start(EngineConnection engine) {
+        DockerClient docker = engine.connect();
+        String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
+        String image = ImageNameSubstitutor.instance().apply(IMAGE).asCanonicalNameString();
+        try {
+            docker.inspectImageCmd(image).exec();
+        } catch (NotFoundException e) {
+            pull(engine, image);
+        }
+        try (CreateContainerCmd create = docker.createContainerCmd(image)) {
+            boolean sameKernel = System.getProperty("os.version", "")
+                    .equals(docker.infoCmd().exec().getKernelVersion());
+            String socket = socketToMount(engine.host, sameKernel, System.getenv());
+            create.withName(name)
+                    .withLabels(DockerClientFactory.DEFAULT_LABELS)
+                    .withExposedPorts(ExposedPort.tcp(PORT))
+                    .withHostConfig(HostConfig.newHostConfig()
+                            .withAutoRemove(true)
+                            .withPrivileged(
+                                    TestcontainersConfiguration.getInstance().isRyukPrivileged())
+                            .withUsernsMode("host")
+                            .withBinds(new Bind(socket, new Volume(USUAL_SOCKET)))
+                            .withPortBindings(
+                                    new PortBinding(Ports.Binding.bindIp("127.0.0.1"), ExposedPort.tcp(PORT))))
+                    .exec();
+            docker.startContainerCmd(name).exec();
+            return Waiting.await("an answer of Ryuk")
+                    .atMost(LIMIT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> register(port(docker, name)), Socket::isConnected);
+        } catch (DockerException | ConditionTimeoutException e) {
+            Removal.ofContainer(docker, name);
+            throw notStarted(String.valueOf(e.getMessage()).strip(), e);
+        }
+    }
+
+    /** Pulls with the {@code docker} command, which knows the user's logins. Testcontainers would look for an engine to find them. */
+    private static void pull(EngineConnection engine, String image) {
+        ProcessBuilder command = new ProcessBuilder("docker", "pull", "--quiet", image).redirectErrorStream(true);
+        command.environment().putAll(engine.dockerVariables());
+        try {
+            Process process = command.start();
+            try {
+                if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+                    throw new IOException("no answer within " + LIMIT.toSeconds() + " s");
+                }
+                if (process.exitValue() != 0) {
+                    throw new IOException(new String(process.getInputStream().readAllBytes(), UTF_8).strip());
+                }
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException e) {
+            throw notStarted("cannot pull " + image + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw notStarted("interrupted", e);
+        }
+    }
+
+    /**
+     * The path of the engine's socket as the engine sees it. An engine in a virtual machine, such as Colima's, does not see the socket
+     * that is forwarded to this host.
+     */
+    static String socketToMount(URI engine, boolean sameKernel, Map<String, String> environment) {
+        String chosen = environment.getOrDefault(SOCKET_OVERRIDE, "");
+        if (!chosen.isBlank()) {
+            return chosen;
+        }
+        return sameKernel && "unix".equals(engine.getScheme()) ? requireNonNull(engine.getPath()) : USUAL_SOCKET;
+    }
+
+    /** @throws DockerException if Ryuk has exited */
+    private static int port(DockerClient docker, String name) throws IOException {
+        Integer port =
+                DockerMachine.ports(docker.inspectContainerCmd(name).exec()).get(PORT);
+        if (port == null) {
+            throw new IOException("its port is not published");
+        }
+        return port;
+    }
+
+    /** Tells Ryuk what to remove, and returns the open connection once Ryuk has acknowledged it. */
+    static Socket register(int port) throws IOException {
+        String filter = "label=" + DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL + "%3D"
+                + DockerClientFactory.SESSION_ID + "\n";
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        try {
+            socket.setSoTimeout(10_000);
+            socket.getOutputStream().write(filter.getBytes(UTF_8));
+            String answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+            if (!"ACK".equals(answer)) {
+                throw new IOException("expected ACK, found " + requireNonNullElse(answer, "no answer"));
+            }
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private static EnvironmentUnusableException notStarted(String reason, Exception cause) {
+        return new EnvironmentUnusableException(
+                "Cannot start Testcontainers' Ryuk, which removes the containers of killed test runs: " + reason,
+                "Make the image " + IMAGE + " available to the engine, or turn Ryuk off with the system property"
+                        + " nonet.ryuk=false or the variable " + DISABLED
+                        + "=true. Without Ryuk, clusters are still removed when a run ends or is interrupted; after a"
+                        + " killed run, nonet sweep removes them.",
+                cause);
+    }
+}

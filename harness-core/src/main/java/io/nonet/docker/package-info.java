@@ -1,5 +1,0 @@
-/** Runs the machines of clusters as containers of a Docker engine. */
-@NullMarked
-package io.nonet.docker;
-
-import org.jspecify.annotations.NullMarked;

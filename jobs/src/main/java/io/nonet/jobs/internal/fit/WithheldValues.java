@@ -1,0 +1,48 @@
+package io.nonet.jobs.internal.fit;
+
+import io.nonet.jobs.internal.placement.Constraint;
+import io.nonet.jobs.internal.refusals.ClientOffer;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
+import io.nonet.topology.internal.MissingValue;
+import io.nonet.topology.internal.RevealedValues;
+import java.util.List;
+
+/**
+ * Gives clients that copy the user's configuration ({@code --like}) the values that jobs need, such as metadata that Nonet has masked or a
+ * template has left open. A job must not fail for lack of these.
+ */
+final class WithheldValues {
+    private WithheldValues() {}
+
+    static Topology giveTo(Topology base, List<AdaptedJob> jobs) {
+        List<Constraint> all = jobs.stream()
+                .flatMap(job -> job.model().groups().stream())
+                .flatMap(group -> Constraint.onClients(group).stream())
+                .toList();
+        Topology topology = RevealedValues.reveal(base, (key, stated, isSecret) -> {
+            List<Constraint> about = all.stream()
+                    .filter(one ->
+                            ClientOffer.keyOf(one.property().orElseThrow()).equals(key))
+                    .toList();
+            if (stated.isEmpty()) {
+                return about.stream()
+                        .findFirst()
+                        .flatMap(first -> Constraint.solutions(first.property().orElseThrow(), about).stream()
+                                .findFirst())
+                        .filter(value -> !value.equals("default"));
+            }
+            // What a job has itself is no secret.
+            return stated.filter(value ->
+                    jobs.stream().anyMatch(job -> job.file().hcl().contains(value)) || (!isSecret && !about.isEmpty()));
+        });
+        boolean lacksRegion = base.nomadClients().stream()
+                .anyMatch(client -> MissingValue.isIn(TopologyParts.of(base)
+                        .like()
+                        .orElseThrow()
+                        .withheld(client)
+                        .getOrDefault("region", "")));
+        return lacksRegion && base.region().equals("global") ? ClusterFit.withRegion(topology, jobs) : topology;
+    }
+}

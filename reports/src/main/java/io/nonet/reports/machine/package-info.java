@@ -1,5 +1,0 @@
-/** Reports for other programs: JSON, Markdown, JUnit XML, Open Test Reporting. */
-@NullMarked
-package io.nonet.reports.machine;
-
-import org.jspecify.annotations.NullMarked;
