@@ -22,8 +22,7 @@ public final class JobFileException extends RuntimeException {
         super(message);
     }
 
-    /** The type of the argument is not part of the API. */
-    public JobFileException(Obstacle obstacle) {
+    JobFileException(Obstacle obstacle) {
         super(obstacle.text());
         this.obstacle = obstacle;
     }
@@ -33,8 +32,8 @@ public final class JobFileException extends RuntimeException {
         this.obstacle = obstacle;
     }
 
-    /** The message as a value, whose type is not part of the API. */
-    public Obstacle obstacle() {
+    /** Returns the message as a value. */
+    Obstacle obstacle() {
         return obstacle == null ? Obstacle.of(Story.reason(this)) : obstacle;
     }
 

@@ -1,11 +1,12 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.outline.Reading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Gets and changes where the text of a {@link JobFile} comes from, and how it is read. For Nonet's own modules only. */
+/** Gives Nonet's own modules what the API does not show of a {@link JobFile}: where its text comes from, how it is read, and why it is refused. */
 public final class JobSource {
     private JobSource() {}
 
@@ -16,6 +17,14 @@ public final class JobSource {
     public static JobFile withReading(JobFile file, Reading reading) {
         return new JobFile(
                 file.name(), file.hcl(), file.path(), file.variables(), file.variableFiles(), file.needs(), reading);
+    }
+
+    public static Obstacle obstacle(JobFileException refusal) {
+        return refusal.obstacle();
+    }
+
+    public static JobFileException refusal(Obstacle obstacle) {
+        return new JobFileException(obstacle);
     }
 
     public static JobFile withText(JobFile file, String text) {

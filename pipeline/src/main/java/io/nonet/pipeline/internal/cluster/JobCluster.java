@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.jobs.internal.fit.ClusterFit;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
@@ -92,10 +93,10 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
         FittedCluster fitted = fitOrComplete(base, running);
         if (!fitted.unmet().isEmpty()) {
             Obstacle refusal = running.size() == 1
-                    ? running.get(0).refusal(fitted.obstacles()).obstacle()
+                    ? JobSource.obstacle(running.get(0).refusal(fitted.obstacles()))
                     : Obstacle.listing(
                             "The jobs cannot run:", fitted.obstacles().all());
-            throw new JobFileException(refusal.changing(text -> Parser.withoutSecrets(jobs, text)));
+            throw JobSource.refusal(refusal.changing(text -> Parser.withoutSecrets(jobs, text)));
         }
         return new FittedCluster(
                 fitted.topology(),
@@ -115,8 +116,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
             for (AdaptedJob job : parsed.ofAllVersions()) {
                 List<Obstacle> asked = Privileges.askedBy(job.model());
                 if (!asked.isEmpty()) {
-                    throw new JobFileException(job.refusal(new ObstacleList(asked))
-                            .obstacle()
+                    throw JobSource.refusal(JobSource.obstacle(job.refusal(new ObstacleList(asked)))
                             .changing(text -> GivenValues.hide(job.file(), text)));
                 }
             }

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.LoneMachine;
 import io.nonet.jobs.internal.fit.ClusterFit;
@@ -57,7 +58,7 @@ public final class Parser implements AutoCloseable {
         try {
             Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> job.requireValid(lone.machine(), topology));
         } catch (JobFileException e) {
-            throw new JobFileException(e.obstacle().changing(text -> withoutSecrets(jobs, text)));
+            throw JobSource.refusal(JobSource.obstacle(e).changing(text -> withoutSecrets(jobs, text)));
         }
         return jobs;
     }
@@ -67,7 +68,7 @@ public final class Parser implements AutoCloseable {
         try {
             return AdaptedJob.of(file, base, one -> JobParser.of(one).parse(lone.machine(), base));
         } catch (JobFileException e) {
-            throw new JobFileException(e.obstacle().changing(text -> GivenValues.hide(file, text)));
+            throw JobSource.refusal(JobSource.obstacle(e).changing(text -> GivenValues.hide(file, text)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ShutdownHook;
@@ -321,7 +322,7 @@ public final class TrialRunner {
     /** The outcome of a trial that has ended with an exception, and has no results. */
     public static TrialOutcome failed(TrialRequest request, RuntimeException failure) {
         if (failure instanceof JobFileException refusal) {
-            return TrialOutcome.refused(request, refusal.obstacle().changing(request::withoutSecrets));
+            return TrialOutcome.refused(request, JobSource.obstacle(refusal).changing(request::withoutSecrets));
         }
         ErrorKind kind = ErrorKind.of(failure);
         String reason =

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial.internal;
 
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
@@ -71,7 +72,7 @@ public record DryRun(
         try {
             job = AdaptedJob.of(file, topology, one -> JobParser.of(one).parse(machine, topology));
         } catch (JobFileException e) {
-            return refused(file.name(), e.obstacle().changing(text -> GivenValues.hide(file, text)));
+            return refused(file.name(), JobSource.obstacle(e).changing(text -> GivenValues.hide(file, text)));
         }
         JobModel model = job.model();
         FittedCluster cluster = fit.apply(List.of(job));

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.fix;
 
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.client.nomad.Job;
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.trial.TrialResult;
@@ -23,7 +24,7 @@ public record SameCluster(Cluster cluster) {
         try {
             parsed = ParsedJobs.on(cluster, request);
         } catch (JobFileException e) {
-            return TrialOutcome.refused(request, e.obstacle());
+            return TrialOutcome.refused(request, JobSource.obstacle(e));
         }
         List<RunningJob> jobs = parsed.jobs().stream()
                 .map(job -> SubmittedJobs.of(cluster, job.spec(), job.model()))
@@ -35,7 +36,7 @@ public record SameCluster(Cluster cluster) {
         } catch (JobFileException e) {
             // It may not have touched a job of the same name.
             removeChangedAfter(before, jobs);
-            return TrialOutcome.refused(request, e.obstacle());
+            return TrialOutcome.refused(request, JobSource.obstacle(e));
         }
         removeChangedAfter(0, jobs);
         return new TrialOutcome(result, End.JUDGED, request.onlyStarts(), parsed.jobs(), List.of(), Optional.empty());

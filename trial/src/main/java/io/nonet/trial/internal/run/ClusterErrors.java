@@ -2,6 +2,7 @@ package io.nonet.trial.internal.run;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.ClusterClients;
@@ -52,8 +53,8 @@ final class ClusterErrors {
             String reason = cluster.timeline().redaction().apply(Story.reason(e));
             throw reason.equals(Story.reason(e))
                     ? wrongInput
-                    : new JobFileException(
-                            wrongInput.obstacle().changing(cluster.timeline().redaction()::apply));
+                    : JobSource.refusal(
+                            JobSource.obstacle(wrongInput).changing(cluster.timeline().redaction()::apply));
         }
         if (Thread.currentThread().isInterrupted()) {
             throw new InconclusiveException("interrupted");
