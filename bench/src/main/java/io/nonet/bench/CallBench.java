@@ -9,7 +9,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;

@@ -12,7 +12,7 @@ import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Readiness;

@@ -11,7 +11,7 @@ import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
 import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.cluster.AgentSystem;
-import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Link;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.ServiceControl;
+import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

@@ -6,7 +6,7 @@ import io.nonet.chaos.link.TaskOrder;
 import io.nonet.chaos.link.internal.TaskProbe.Seen;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;

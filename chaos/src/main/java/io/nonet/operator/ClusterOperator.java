@@ -10,7 +10,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.NamedNode;

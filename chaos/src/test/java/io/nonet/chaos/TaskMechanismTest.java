@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.TaskOrder;
-import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.HostSpeed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

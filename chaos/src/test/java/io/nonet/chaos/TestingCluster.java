@@ -1,7 +1,7 @@
 package io.nonet.chaos;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.testing.StandingCluster;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;

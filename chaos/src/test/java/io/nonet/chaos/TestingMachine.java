@@ -1,12 +1,12 @@
 package io.nonet.chaos;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

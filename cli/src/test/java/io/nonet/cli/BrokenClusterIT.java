@@ -12,7 +12,7 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.docker.internal.DockerProvisioner;

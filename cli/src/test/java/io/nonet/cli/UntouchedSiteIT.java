@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetTest;

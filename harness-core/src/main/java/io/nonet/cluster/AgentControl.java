@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;

@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.consul.Consistency;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.ClusterClients;
@@ -10,7 +11,7 @@ import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ApiProxy;

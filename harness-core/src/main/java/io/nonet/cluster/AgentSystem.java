@@ -1,5 +1,7 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.internal.Listening;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ApiException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
@@ -17,7 +18,7 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.pki.Authority;

@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.ClusterDirectory;
@@ -21,7 +22,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.AgentProfiles;

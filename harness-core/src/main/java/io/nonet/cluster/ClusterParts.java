@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
@@ -102,7 +103,7 @@ public final class ClusterParts {
         return dns;
     }
 
-    Optional<Machine> findMachine(NodeSpec node) {
+    public Optional<Machine> findMachine(NodeSpec node) {
         return Optional.ofNullable(machines.get(node.name()));
     }
 
@@ -113,7 +114,7 @@ public final class ClusterParts {
         return vault;
     }
 
-    NodeSpec vaultNode() {
+    public NodeSpec vaultNode() {
         return topology.vaultNode()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Cluster " + topology.name() + " has no Vault.",

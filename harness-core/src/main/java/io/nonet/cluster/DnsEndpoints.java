@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.cluster.internal.ClusterDirectory;
@@ -11,7 +12,7 @@ import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.pki.SecretsIssuer;
 import java.util.List;

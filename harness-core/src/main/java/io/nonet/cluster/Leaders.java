@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Quorum;
 import io.nonet.observe.Timeline;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.AgentLogs;
 import io.nonet.cluster.internal.ClusterClients;
@@ -18,7 +19,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.TopologyParts;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ClientDisk;
 import io.nonet.topology.internal.NodeFiles;

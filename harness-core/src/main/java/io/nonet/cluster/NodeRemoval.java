@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.RaftServer;

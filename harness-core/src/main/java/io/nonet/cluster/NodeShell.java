@@ -1,8 +1,9 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
 import java.util.List;

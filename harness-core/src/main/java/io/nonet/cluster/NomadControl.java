@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.stream.Collectors.toCollection;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.GossipKeyring;

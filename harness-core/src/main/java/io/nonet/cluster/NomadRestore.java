@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.internal.Json;
@@ -18,7 +19,7 @@ import io.nonet.cluster.internal.Reachability;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.internal.VersionNumber;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Operations;
@@ -10,7 +11,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import java.io.File;
 import java.time.Duration;

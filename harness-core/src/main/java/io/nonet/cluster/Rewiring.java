@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
@@ -14,7 +15,7 @@ import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.Components;

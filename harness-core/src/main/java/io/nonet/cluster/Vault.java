@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
@@ -15,7 +16,7 @@ import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.internal.TokenNames;
 import io.nonet.topology.internal.VaultAccess;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Waiting;

@@ -8,7 +8,7 @@ import io.nonet.client.MutualTls;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.ClusterClients;

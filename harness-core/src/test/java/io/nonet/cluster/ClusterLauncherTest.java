@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchFailure;
 import io.nonet.cluster.internal.Lease;
@@ -16,7 +17,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,7 +7,7 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

@@ -7,7 +7,7 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.cluster.internal.KnownDifference;

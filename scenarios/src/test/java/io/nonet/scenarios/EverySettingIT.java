@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.client.internal.GoDuration;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;

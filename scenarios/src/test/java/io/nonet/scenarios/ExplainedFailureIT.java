@@ -5,7 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.nonet.chaos.Chaos;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.JobFile;

@@ -22,7 +22,7 @@ import io.nonet.client.consul.ServiceCheck;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Listening;

@@ -31,7 +31,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;

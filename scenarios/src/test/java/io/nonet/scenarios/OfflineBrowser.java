@@ -1,7 +1,7 @@
 package io.nonet.scenarios;
 
 import io.nonet.docker.internal.BrowserContainer;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.time.Duration;

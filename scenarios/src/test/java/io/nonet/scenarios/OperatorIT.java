@@ -8,7 +8,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injections;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;

@@ -8,7 +8,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetTest;

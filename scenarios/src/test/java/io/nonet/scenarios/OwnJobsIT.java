@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.EngineConnection;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.AllocationHealth;

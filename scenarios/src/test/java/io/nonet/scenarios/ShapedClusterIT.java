@@ -17,7 +17,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Evidence;

@@ -14,7 +14,7 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
 import io.nonet.operator.Operator;

@@ -13,7 +13,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.RunningJob;

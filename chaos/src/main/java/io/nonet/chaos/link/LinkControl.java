@@ -8,7 +8,7 @@ import io.nonet.chaos.link.Toxiproxy.Toxic;
 import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Parallel;

@@ -7,7 +7,7 @@ import io.nonet.chaos.link.internal.TaskProbe;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;

@@ -7,7 +7,7 @@ import io.nonet.chaos.TestingCluster;
 import io.nonet.chaos.TestingMachine;
 import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.HostSpeed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

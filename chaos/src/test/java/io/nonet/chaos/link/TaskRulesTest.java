@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.TestingMachine;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.client.internal.Json;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.nonet.chaos.TestingCluster;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.nonet.digitalocean.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Place;
 import io.nonet.cluster.internal.ProvisionedCluster;
@@ -11,7 +11,7 @@ import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.setup.MachineSetUp;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import java.math.BigDecimal;
 import java.nio.file.Path;

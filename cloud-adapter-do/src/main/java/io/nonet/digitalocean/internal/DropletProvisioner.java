@@ -3,7 +3,7 @@ package io.nonet.digitalocean.internal;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.ClusterDirectory;
@@ -24,7 +24,7 @@ import io.nonet.digitalocean.internal.ssh.SshMachine;
 import io.nonet.digitalocean.internal.ssh.SshMachine.Installer;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -13,7 +13,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.nonet.cluster.internal.FileArchive;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

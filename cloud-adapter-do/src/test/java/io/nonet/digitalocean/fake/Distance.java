@@ -3,7 +3,7 @@ package io.nonet.digitalocean.fake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.dockerjava.api.DockerClient;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

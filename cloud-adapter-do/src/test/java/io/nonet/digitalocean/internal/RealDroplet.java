@@ -15,7 +15,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.pki.SecretsIssuer;

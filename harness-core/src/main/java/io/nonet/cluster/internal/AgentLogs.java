@@ -3,7 +3,6 @@ package io.nonet.cluster.internal;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.observe.Observation.AgentLog;

@@ -6,7 +6,6 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
-import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;

@@ -2,7 +2,7 @@ package io.nonet.cluster.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

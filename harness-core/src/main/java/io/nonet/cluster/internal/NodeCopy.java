@@ -3,7 +3,6 @@ package io.nonet.cluster.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.observe.internal.OwnerOnly;

@@ -1,9 +1,8 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.Machine;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import java.util.List;
 

@@ -4,7 +4,6 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;

@@ -2,7 +2,6 @@ package io.nonet.cluster.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.Machine;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Optional;

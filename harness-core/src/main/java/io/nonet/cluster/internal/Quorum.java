@@ -5,7 +5,6 @@ import io.nonet.client.Member;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;

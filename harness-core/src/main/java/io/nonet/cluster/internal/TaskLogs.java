@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.topology.NodeSpec;

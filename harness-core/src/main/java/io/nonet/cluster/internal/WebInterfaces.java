@@ -2,7 +2,6 @@ package io.nonet.cluster.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.Machine;
 import java.net.URI;
 
 /** The HTTPS addresses of Consul's and Nomad's web interfaces on the host. Browsers need a {@link BrowserCertificate} for them. */

@@ -12,7 +12,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Listening;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

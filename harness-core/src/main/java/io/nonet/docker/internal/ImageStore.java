@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toList;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import java.io.IOException;
 import java.nio.file.Path;

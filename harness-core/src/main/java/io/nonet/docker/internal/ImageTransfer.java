@@ -1,6 +1,6 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Parallel;
 import java.io.BufferedInputStream;

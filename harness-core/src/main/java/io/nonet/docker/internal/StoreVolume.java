@@ -9,7 +9,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.ContainerMount;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

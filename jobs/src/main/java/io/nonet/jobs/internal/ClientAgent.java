@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.ServiceControl;
+import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyParts;
 

@@ -2,7 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
@@ -10,7 +10,7 @@ import io.nonet.observe.Observation;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package io.nonet.scenarios.workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.observe.internal.FileErrors;

@@ -9,7 +9,7 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.FileErrors;

@@ -2,7 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
@@ -12,7 +12,7 @@ import io.nonet.observe.internal.FileErrors;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.scenarios.workload.internal.ValuesFile;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.nonet.scenarios.workload;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.internal.ValuesFile;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

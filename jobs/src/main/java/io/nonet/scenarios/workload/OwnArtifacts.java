@@ -3,7 +3,7 @@ package io.nonet.scenarios.workload;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.ObstacleList;
@@ -12,7 +12,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.internal.FileErrors;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.internal.GivenValues;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

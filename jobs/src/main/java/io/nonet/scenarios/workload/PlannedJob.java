@@ -6,7 +6,7 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;

@@ -9,7 +9,7 @@ import io.nonet.client.consul.ServiceCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

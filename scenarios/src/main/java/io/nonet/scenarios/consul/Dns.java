@@ -3,7 +3,7 @@ package io.nonet.scenarios.consul;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Port;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

@@ -7,7 +7,7 @@ import io.nonet.client.ApiException;
 import io.nonet.client.consul.CatalogNode;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterClients;

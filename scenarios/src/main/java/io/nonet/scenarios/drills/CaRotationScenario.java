@@ -9,7 +9,7 @@ import io.nonet.client.MutualTls;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Access;

@@ -8,7 +8,7 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Node.LastDrain;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.NodeState;

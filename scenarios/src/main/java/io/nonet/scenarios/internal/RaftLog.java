@@ -2,7 +2,7 @@ package io.nonet.scenarios.internal;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

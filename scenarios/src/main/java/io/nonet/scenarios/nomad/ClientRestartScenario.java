@@ -8,7 +8,7 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.NonetTest;

@@ -9,7 +9,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

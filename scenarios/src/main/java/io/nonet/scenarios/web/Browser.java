@@ -8,7 +8,7 @@ import io.nonet.docker.internal.BrowserContainer;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.nonet.scenarios.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.BrowserCertificate;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.WebInterfaces;
@@ -13,7 +13,7 @@ import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.net.URI;
 import java.util.Base64;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.internal.ServiceCatalog;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;

@@ -16,7 +16,7 @@ import io.nonet.client.ApiException;
 import io.nonet.client.internal.Json;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.WorkloadIdentities;

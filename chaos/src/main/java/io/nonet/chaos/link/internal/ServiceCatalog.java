@@ -7,7 +7,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.NodeSpec;

@@ -1,7 +1,7 @@
 package io.nonet.chaos.link.internal;
 
 import io.nonet.chaos.link.Effect;
-import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.HostSpeed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -18,7 +18,7 @@ import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.operator.internal.StatusCheck;

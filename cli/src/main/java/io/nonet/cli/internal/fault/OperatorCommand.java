@@ -5,7 +5,7 @@ import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.OperatorCall;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.Caller;
 import io.nonet.pipeline.internal.host.InterruptHandler;

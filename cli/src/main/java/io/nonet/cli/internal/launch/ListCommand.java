@@ -8,7 +8,7 @@ import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Parallel;

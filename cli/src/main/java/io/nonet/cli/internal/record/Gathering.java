@@ -2,7 +2,7 @@ package io.nonet.cli.internal.record;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;

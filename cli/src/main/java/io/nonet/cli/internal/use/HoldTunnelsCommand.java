@@ -10,7 +10,7 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.internal.api.ApiAccess;

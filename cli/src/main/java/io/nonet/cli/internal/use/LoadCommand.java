@@ -9,7 +9,7 @@ import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.topology.Agent;
 import java.time.Duration;

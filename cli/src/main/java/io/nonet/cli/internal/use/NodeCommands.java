@@ -5,7 +5,7 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.NamedNode;
 import io.nonet.cluster.internal.NodeResolver;

@@ -3,7 +3,7 @@ package io.nonet.cli.internal.use;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Parallel;

@@ -2,7 +2,7 @@ package io.nonet.cli.internal.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.nonet.cli.TestingMachine;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;

@@ -9,7 +9,7 @@ import io.nonet.digitalocean.internal.ssh.SshMachine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package io.nonet.digitalocean.internal.ssh;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;

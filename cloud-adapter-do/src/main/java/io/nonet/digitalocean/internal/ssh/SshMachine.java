@@ -1,8 +1,8 @@
 package io.nonet.digitalocean.internal.ssh;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.HostSpeed;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.FileArchive;
@@ -13,7 +13,7 @@ import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.LinkTable;
 import io.nonet.topology.internal.ListenedLink;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.digitalocean.internal.ssh.SshMachine;
 import io.nonet.topology.Role;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

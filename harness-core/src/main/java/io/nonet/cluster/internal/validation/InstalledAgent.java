@@ -1,9 +1,9 @@
 package io.nonet.cluster.internal.validation;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.AgentProgram;
 import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.nonet.chaos.link.Way;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.EventType;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.image;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Driver;

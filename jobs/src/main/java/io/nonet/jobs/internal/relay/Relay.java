@@ -3,12 +3,12 @@ package io.nonet.jobs.internal.relay;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Resources;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,7 +1,7 @@
 package io.nonet.scenarios.workload.internal;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import java.time.Duration;
 import java.util.List;
 

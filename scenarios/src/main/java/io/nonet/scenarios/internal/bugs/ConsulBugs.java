@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeShell;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

@@ -11,7 +11,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Reconfiguration;
 import io.nonet.cluster.Service;

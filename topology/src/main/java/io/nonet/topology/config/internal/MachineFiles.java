@@ -11,7 +11,6 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
-import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ConsulComponent;
 import io.nonet.topology.internal.NodeFiles;

@@ -1,4 +1,4 @@
-/** The parts of {@link io.nonet.topology.config} that only Nonet's own modules use. */
+/** Renders the files that turn a bare machine into a node: agent configuration, certificates, links, packet filter. */
 @NullMarked
 package io.nonet.topology.config.internal;
 

@@ -13,8 +13,6 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
-import io.nonet.topology.config.MachineFile;
-import io.nonet.topology.config.TestingNodes;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.pki.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;

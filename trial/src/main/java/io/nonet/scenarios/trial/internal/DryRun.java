@@ -1,7 +1,7 @@
 package io.nonet.scenarios.trial.internal;
 
 import io.nonet.scenarios.workload.JobSource;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.JobModel;

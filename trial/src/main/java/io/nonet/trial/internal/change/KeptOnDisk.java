@@ -2,7 +2,7 @@ package io.nonet.trial.internal.change;
 
 import io.nonet.cluster.AgentRollout;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.AgentChange.Difference;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.internal.validation.AgentValidation;

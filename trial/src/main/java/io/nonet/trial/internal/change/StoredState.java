@@ -9,7 +9,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.Deployment;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Group;

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.AgentTimers;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.scenarios.workload.Polling;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
@@ -14,7 +14,7 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFacts;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;

@@ -2,12 +2,12 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.List;

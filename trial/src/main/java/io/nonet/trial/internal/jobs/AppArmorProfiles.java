@@ -4,7 +4,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.jobs;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.CheckAnswer;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.topology.internal.ConsulNames;

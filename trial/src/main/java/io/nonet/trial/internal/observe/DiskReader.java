@@ -2,7 +2,7 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;

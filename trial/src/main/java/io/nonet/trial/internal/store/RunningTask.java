@@ -5,7 +5,7 @@ import static io.nonet.client.internal.JsonNodes.valuesOf;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.health.TaskProcesses;
 import io.nonet.jobs.internal.model.GroupBlock;

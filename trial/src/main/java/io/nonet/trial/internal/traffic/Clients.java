@@ -3,7 +3,7 @@ package io.nonet.trial.internal.traffic;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;

@@ -4,7 +4,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.scenarios.workload.internal.Instances;

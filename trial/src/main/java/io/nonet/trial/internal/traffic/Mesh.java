@@ -5,7 +5,7 @@ import io.nonet.client.consul.ConsulConnect;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ProxyBlock.Route;
 import io.nonet.jobs.internal.model.ServiceBlock;

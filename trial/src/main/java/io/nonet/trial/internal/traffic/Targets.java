@@ -3,7 +3,7 @@ package io.nonet.trial.internal.traffic;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.ServiceBlock;

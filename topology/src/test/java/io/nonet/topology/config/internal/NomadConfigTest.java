@@ -1,8 +1,8 @@
-package io.nonet.topology.config;
+package io.nonet.topology.config.internal;
 
-import static io.nonet.topology.config.TestingNodes.files;
-import static io.nonet.topology.config.TestingNodes.json;
-import static io.nonet.topology.config.TestingNodes.texts;
+import static io.nonet.topology.config.internal.TestingNodes.files;
+import static io.nonet.topology.config.internal.TestingNodes.json;
+import static io.nonet.topology.config.internal.TestingNodes.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package io.nonet.cluster;
+package io.nonet.cluster.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.nonet.topology.config;
+package io.nonet.topology.config.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
 import io.nonet.topology.internal.Addresses;

@@ -1,7 +1,9 @@
-package io.nonet.cluster;
+package io.nonet.cluster.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.Service;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

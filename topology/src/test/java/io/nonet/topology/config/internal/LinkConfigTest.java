@@ -1,6 +1,6 @@
-package io.nonet.topology.config;
+package io.nonet.topology.config.internal;
 
-import static io.nonet.topology.config.TestingNodes.json;
+import static io.nonet.topology.config.internal.TestingNodes.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package io.nonet.topology.config;
+package io.nonet.topology.config.internal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package io.nonet.topology.config;
+package io.nonet.topology.config.internal;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,7 +1,7 @@
-package io.nonet.topology.config;
+package io.nonet.topology.config.internal;
 
-import static io.nonet.topology.config.TestingNodes.files;
-import static io.nonet.topology.config.TestingNodes.json;
+import static io.nonet.topology.config.internal.TestingNodes.files;
+import static io.nonet.topology.config.internal.TestingNodes.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,9 +1,14 @@
-package io.nonet.cluster;
+package io.nonet.cluster.internal;
 
-import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,5 +1,6 @@
-package io.nonet.cluster;
+package io.nonet.cluster.internal;
 
+import io.nonet.cluster.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

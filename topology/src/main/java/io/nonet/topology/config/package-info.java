@@ -1,5 +1,0 @@
-/** Renders the files that turn a bare machine into a node: agent configuration, certificates, links, packet filter. */
-@NullMarked
-package io.nonet.topology.config;
-
-import org.jspecify.annotations.NullMarked;
