@@ -2,8 +2,8 @@ package io.nonet.operator;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;

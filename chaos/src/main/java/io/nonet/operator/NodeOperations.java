@@ -1,8 +1,8 @@
 package io.nonet.operator;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.operator.internal.Words;

@@ -2,8 +2,8 @@ package io.nonet.operator;
 
 import io.nonet.chaos.ActiveFault;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.operator.internal.Limits;
 import io.nonet.operator.internal.Words;

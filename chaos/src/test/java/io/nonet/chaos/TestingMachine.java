@@ -1,8 +1,8 @@
 package io.nonet.chaos;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

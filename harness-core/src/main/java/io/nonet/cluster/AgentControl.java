@@ -1,10 +1,10 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.client.RaftConfiguration;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.net.URI;

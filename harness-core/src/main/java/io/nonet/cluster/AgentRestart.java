@@ -2,7 +2,6 @@ package io.nonet.cluster;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.consul.Consistency;
@@ -11,6 +10,7 @@ import io.nonet.client.consul.HealthCheck;
 import io.nonet.cluster.AgentSystem.Self;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Reachability;
 import io.nonet.topology.Agent;

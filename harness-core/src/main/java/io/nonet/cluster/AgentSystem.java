@@ -1,7 +1,5 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.HostSpeed;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
@@ -13,7 +11,9 @@ import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.KnownOutages;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Quorum;

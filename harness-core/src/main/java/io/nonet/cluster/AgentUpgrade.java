@@ -1,7 +1,7 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.AgentSystem.Self;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;

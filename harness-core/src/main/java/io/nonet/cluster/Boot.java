@@ -1,9 +1,9 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.internal.Listening;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;

@@ -1,12 +1,12 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ApiException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;

@@ -2,12 +2,12 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchFailure;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Place;

@@ -1,7 +1,7 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;

@@ -1,9 +1,9 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;

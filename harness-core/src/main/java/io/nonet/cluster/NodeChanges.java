@@ -1,11 +1,11 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.AgentLogs;
 import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeProvisioner;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;

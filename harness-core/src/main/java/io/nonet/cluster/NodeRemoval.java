@@ -1,10 +1,10 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.RaftServer;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Reachability;
 import io.nonet.observe.Observation;

@@ -2,7 +2,6 @@ package io.nonet.cluster;
 
 import static java.util.stream.Collectors.toCollection;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.GossipKeyring;
@@ -13,6 +12,7 @@ import io.nonet.client.nomad.DriverState;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;

@@ -1,6 +1,5 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.internal.Json;
@@ -12,6 +11,7 @@ import io.nonet.client.nomad.Services;
 import io.nonet.cluster.Snapshots.ForeignJobs;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;

@@ -2,7 +2,6 @@ package io.nonet.cluster;
 
 import static java.util.stream.Collectors.toCollection;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
@@ -12,6 +11,7 @@ import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.KnownOutages;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Waiting;

@@ -1,8 +1,8 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;

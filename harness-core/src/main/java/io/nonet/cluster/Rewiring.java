@@ -3,10 +3,10 @@ package io.nonet.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeProvisioner;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;

@@ -1,6 +1,5 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.Machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
@@ -10,6 +9,7 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.client.vault.VaultClient.State;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.KnownOutages;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.VaultReset;

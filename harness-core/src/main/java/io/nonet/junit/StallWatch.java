@@ -2,8 +2,8 @@ package io.nonet.junit;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.internal.VacuousScenarioError;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.docker.internal.DockerProvisioner;

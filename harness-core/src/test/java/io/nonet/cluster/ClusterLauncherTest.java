@@ -3,10 +3,10 @@ package io.nonet.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchFailure;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;

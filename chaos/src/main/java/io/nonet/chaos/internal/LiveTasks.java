@@ -1,8 +1,8 @@
 package io.nonet.chaos.internal;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.nonet.digitalocean.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Place;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;

@@ -3,11 +3,11 @@ package io.nonet.digitalocean.internal;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Place;
 import io.nonet.cluster.internal.ProvisionedCluster;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ProvisionedCluster;

@@ -1,11 +1,11 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Service;
 import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;

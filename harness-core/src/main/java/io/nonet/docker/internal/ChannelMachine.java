@@ -3,11 +3,11 @@ package io.nonet.docker.internal;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.HostSpeed;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;

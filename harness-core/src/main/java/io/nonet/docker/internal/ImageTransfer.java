@@ -1,7 +1,7 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import java.io.BufferedInputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.nonet.cluster.testing;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.config.internal.MachineFile;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.nonet.cluster.testing;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Place;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;

@@ -2,9 +2,9 @@ package io.nonet.cluster.testing;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;

@@ -3,8 +3,8 @@ package io.nonet.scenarios.workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.observe.internal.FileErrors;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.GroupBlock;

@@ -3,8 +3,8 @@ package io.nonet.scenarios.workload;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.TaskBlock;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;

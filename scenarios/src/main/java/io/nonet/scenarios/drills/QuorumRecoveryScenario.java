@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

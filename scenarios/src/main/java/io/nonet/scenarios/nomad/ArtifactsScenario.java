@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Capability;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

@@ -3,9 +3,9 @@ package io.nonet.scenarios.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.BrowserCertificate;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.WebInterfaces;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

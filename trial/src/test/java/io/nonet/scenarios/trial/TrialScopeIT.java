@@ -8,9 +8,9 @@ import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.JobTried;

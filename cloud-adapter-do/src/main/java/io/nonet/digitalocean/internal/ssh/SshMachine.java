@@ -1,11 +1,11 @@
 package io.nonet.digitalocean.internal.ssh;
 
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.HostSpeed;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Agent;

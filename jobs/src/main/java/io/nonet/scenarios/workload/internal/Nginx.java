@@ -1,8 +1,8 @@
 package io.nonet.scenarios.workload.internal;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.topology.config.internal.MachineFile;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.trial.internal;
 
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
@@ -14,6 +13,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobParser;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;

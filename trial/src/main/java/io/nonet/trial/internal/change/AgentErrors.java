@@ -2,8 +2,8 @@ package io.nonet.trial.internal.change;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.AgentChange.Difference;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.internal.validation.AgentValidation;
 import io.nonet.scenarios.workload.JobFileException;

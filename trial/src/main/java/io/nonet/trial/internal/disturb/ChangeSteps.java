@@ -2,11 +2,11 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.ClusterClients;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;

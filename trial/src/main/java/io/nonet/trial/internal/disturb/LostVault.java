@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.topology.Topology;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.jobs.internal.ClientAgent;

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;

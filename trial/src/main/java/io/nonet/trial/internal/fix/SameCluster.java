@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.fix;
 
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.client.nomad.Job;
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.trial.internal.jobs.TrialJobs;

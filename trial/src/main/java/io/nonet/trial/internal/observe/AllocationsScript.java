@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;

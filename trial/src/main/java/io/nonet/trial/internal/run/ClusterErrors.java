@@ -2,7 +2,6 @@ package io.nonet.trial.internal.run;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.ClusterClients;
@@ -10,6 +9,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import java.util.ArrayList;
@@ -53,8 +53,8 @@ final class ClusterErrors {
             String reason = cluster.timeline().redaction().apply(Story.reason(e));
             throw reason.equals(Story.reason(e))
                     ? wrongInput
-                    : JobSource.refusal(
-                            JobSource.obstacle(wrongInput).changing(cluster.timeline().redaction()::apply));
+                    : JobSource.refusal(JobSource.obstacle(wrongInput)
+                            .changing(cluster.timeline().redaction()::apply));
         }
         if (Thread.currentThread().isInterrupted()) {
             throw new InconclusiveException("interrupted");

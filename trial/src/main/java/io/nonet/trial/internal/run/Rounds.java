@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Readiness;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
