@@ -873,6 +873,8 @@
                                 <dependency>com.tngtech.archunit:archunit-junit5</dependency>
                                 <!-- Only a step of the build runs it. -->
                                 <dependency>io.nonet:nonet-reports</dependency>
+                                <!-- Tests of trials read only its job files. -->
+                                <dependency>io.nonet:nonet-scenarios:jar</dependency>
                                 <!-- The fake agents in the test-jar of nonet-jobs need these, and it brings no dependencies. -->
                                 <dependency>io.nonet:nonet-harness-core:test-jar</dependency>
                                 <dependency>com.squareup.okhttp3:okhttp-tls</dependency>

@@ -67,8 +67,8 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
     /** @param catchesUp whether to wait for its log and its checks */
     private void run(boolean catchesUp, boolean isUpgrade, Runnable justBefore) {
         Machine machine = Machine.of(cluster, node);
-        // A rehearsal may give a server an empty folder, and looks itself at what becomes of that.
-        long applied = catchesUp && !ClusterCredentials.of(cluster).isRehearsing()
+        // The user's own files may give a server an empty folder. The caller then looks at what becomes of that.
+        long applied = catchesUp && !ClusterCredentials.of(cluster).hasVerbatimFiles()
                 ? report().flatMap(Self::raft).map(RaftStatistics::appliedIndex).orElse(0L)
                 : 0;
         // Consul goes on running the checks while Nomad restarts.
@@ -120,7 +120,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
         }
         Optional<Self> report = report();
         if (report.isEmpty()
-                && ClusterCredentials.of(cluster).isRehearsing()
+                && ClusterCredentials.of(cluster).hasVerbatimFiles()
                 && new AgentSystem(cluster, agent).answers(node)) {
             return Optional.empty();
         }
@@ -164,7 +164,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
                     .toList();
             String name = atAgent.stream().map(HealthCheck::node).findFirst().orElse(node.name());
             // The user's limits are not for Nonet's calls.
-            ConsulClient servers = ClusterCredentials.of(cluster).isRehearsing() ? cluster.consul() : consul;
+            ConsulClient servers = ClusterCredentials.of(cluster).hasVerbatimFiles() ? cluster.consul() : consul;
             Set<String> atServers = servers.with(Consistency.CONSISTENT).health().node(name).stream()
                     .filter(HealthCheck::isPassing)
                     .map(HealthCheck::checkId)
@@ -182,7 +182,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
             return Optional.of("cannot read its checks afterwards: " + e.getMessage())
-                    .filter(any -> !ClusterCredentials.of(cluster).isRehearsing() || !Readiness.isRefusal(e));
+                    .filter(any -> !ClusterCredentials.of(cluster).hasVerbatimFiles() || !Readiness.isRefusal(e));
         }
     }
 

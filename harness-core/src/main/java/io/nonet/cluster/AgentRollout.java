@@ -17,7 +17,7 @@ import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ApiProxy;
 import io.nonet.topology.internal.ClientDisk;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.internal.RehearsalFiles;
+import io.nonet.topology.internal.VerbatimFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Writes new configuration files to the agents of a running cluster for {@code nonet rehearse}, which tries out a change of the agents. It
- * is for Nonet's own use, and may change in any release.
+ * Writes new configuration files to the agents of a running cluster, as an operator rolls out a change. It is
+ * for Nonet's own use, and may change in any release.
  *
  * <p>From {@link #begin} on, the cluster's clients send the operator's tokens if there are ACLs before or after the change, and {@link Readiness} asks only for
  * what any working cluster has.
@@ -55,9 +55,9 @@ public final class AgentRollout {
      *
      * @throws NotReadyException if the cluster does not work with these files
      */
-    public void begin(RehearsalFiles today) {
+    public void begin(VerbatimFiles today) {
         Map<NodeSpec, Map<String, NodeFiles.Text>> launched = Parallel.byItem(
-                cluster.topology().nodes(), node -> render(RehearsalFiles.asLaunched(cluster.topology()), node));
+                cluster.topology().nodes(), node -> render(VerbatimFiles.asLaunched(cluster.topology()), node));
         ClusterClients.of(cluster).follow(today);
         if (cluster.topology().agents().stream().noneMatch(today::areUsers)) {
             return;
@@ -84,7 +84,7 @@ public final class AgentRollout {
         });
     }
 
-    private void stopAndForget(Machine machine, RehearsalFiles today) {
+    private void stopAndForget(Machine machine, VerbatimFiles today) {
         for (Agent agent : cluster.topology().agents()) {
             if (machine.node().runs(agent)) {
                 machine.services().killAndKeepDown(Service.of(agent));
@@ -131,7 +131,7 @@ public final class AgentRollout {
     }
 
     /** From now on the cluster should have the ACLs and tokens of these files. */
-    public void aimAt(RehearsalFiles files) {
+    public void aimAt(VerbatimFiles files) {
         ClusterClients.of(cluster).follow(files);
     }
 
@@ -152,7 +152,7 @@ public final class AgentRollout {
      *
      * @param from the files that the agent has now
      */
-    public void prepare(NodeSpec node, Agent agent, RehearsalFiles from, RehearsalFiles to) {
+    public void prepare(NodeSpec node, Agent agent, VerbatimFiles from, VerbatimFiles to) {
         Machine machine = Machine.of(cluster, node);
         String version = to.topology().versions(to.topology().node(node.name())).of(agent);
         if (!version.equals(cluster.topology().versions(node).of(agent))) {
@@ -213,7 +213,7 @@ public final class AgentRollout {
         }
     }
 
-    private Map<String, NodeFiles.Text> render(RehearsalFiles files, NodeSpec node) {
+    private Map<String, NodeFiles.Text> render(VerbatimFiles files, NodeSpec node) {
         return files.render(node, addresses, new NodeFiles.Secrets() {
             @Override
             public String gossipKey(Agent whose) {

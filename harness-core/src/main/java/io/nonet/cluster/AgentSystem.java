@@ -121,12 +121,12 @@ public class AgentSystem {
     /** Whether a member counts as there. After a graceful restart, gossip may show one as leaving for ever, which harms nobody. */
     boolean counts(Member member) {
         return member.isAlive()
-                || (ClusterCredentials.of(cluster).isRehearsing() && member.status() == MemberStatus.LEAVING);
+                || (ClusterCredentials.of(cluster).hasVerbatimFiles() && member.status() == MemberStatus.LEAVING);
     }
 
     /** Whether the user's files decide what its agents tell Nonet. */
     boolean mayRefuse() {
-        return ClusterCredentials.of(cluster).isRehearsing();
+        return ClusterCredentials.of(cluster).hasVerbatimFiles();
     }
 
     AgentControl control() {

@@ -149,7 +149,7 @@ record ConsulControl(Cluster cluster) implements AgentControl {
 
     @Override
     public List<Readiness.Condition> conditions() {
-        if (ClusterCredentials.of(cluster).isRehearsing()) {
+        if (ClusterCredentials.of(cluster).hasVerbatimFiles()) {
             return List.of(() -> Readiness.gossipProblems(AgentSystem.consul(cluster)), this::keyValueProblems);
         }
         return List.of(

@@ -112,7 +112,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
     @Override
     public List<Readiness.Condition> conditions() {
         Topology topology = cluster.topology();
-        return topology.hasConsul() && !ClusterCredentials.of(cluster).isRehearsing()
+        return topology.hasConsul() && !ClusterCredentials.of(cluster).hasVerbatimFiles()
                 ? List.of(
                         this::clientProblems,
                         () -> catalogProblems("nomad", topology.nomadServers()),

@@ -53,7 +53,7 @@ import org.awaitility.core.TerminalFailureException;
  *   <li>with Vault, that is unsealed and admits Nomad, and every client has found it.
  * </ul>
  *
- * <p>In a rehearsal the user's files decide what is in the catalog, and an agent that refuses a call for its rights or its limits counts as working.
+ * <p>While agents run the user's files verbatim, those decide what is in the catalog, and an agent that refuses a call for its rights or its limits counts as working.
  */
 public final class Readiness {
     /** Two rounds of Consul's gossip, which takes place every 200 ms. Agents that then still miss a member join again. */
@@ -89,7 +89,7 @@ public final class Readiness {
         List<Condition> leaders = new ArrayList<>();
         List<Condition> rest = new ArrayList<>();
         for (AgentSystem system : systems) {
-            if (ClusterCredentials.of(cluster).isRehearsing()) {
+            if (ClusterCredentials.of(cluster).hasVerbatimFiles()) {
                 leaders.add(() -> leaderProblems(system, system.servers()));
                 system.agents().forEach(node -> leaders.add(() -> reachProblems(system, node)));
             } else {
@@ -356,7 +356,7 @@ public final class Readiness {
             if (e instanceof ClientException call) {
                 call.throwIfIncompleteAnswer();
             }
-            return ClusterCredentials.of(cluster).isRehearsing() && isRefusal(e)
+            return ClusterCredentials.of(cluster).hasVerbatimFiles() && isRefusal(e)
                     ? List.of()
                     : List.of(String.valueOf(e.getMessage()));
         }

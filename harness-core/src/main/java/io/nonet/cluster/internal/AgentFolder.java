@@ -112,7 +112,7 @@ public final class AgentFolder extends SimpleFileVisitor<Path> {
         return FileVisitResult.CONTINUE;
     }
 
-    /** It stands for the text of a file that is not read, so that a rehearsal can tell whether that has changed. */
+    /** It stands for the text of a file that is not read, so that a comparison of two folders can tell whether that has changed. */
     private static String checksum(Path path, long size) {
         try {
             return size + " " + (size > LARGEST ? 0 : Arrays.hashCode(Files.readAllBytes(path)));

@@ -10,7 +10,7 @@ import io.nonet.cluster.Service;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.RehearsalFiles;
+import io.nonet.topology.internal.VerbatimFiles;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -122,8 +122,8 @@ public final class ClusterClients {
         forgetClients();
     }
 
-    /** From now on the agents have the files of a rehearsal, or are getting them. */
-    public void follow(RehearsalFiles files) {
+    /** From now on the agents have these files, or are getting them. */
+    public void follow(VerbatimFiles files) {
         credentials.follow(files);
         forgetClients();
     }

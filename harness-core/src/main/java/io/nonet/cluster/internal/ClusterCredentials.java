@@ -7,7 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.topology.Agent;
 import io.nonet.topology.internal.Components;
-import io.nonet.topology.internal.RehearsalFiles;
+import io.nonet.topology.internal.VerbatimFiles;
 import io.nonet.topology.internal.TokenNames;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class ClusterCredentials {
     private final Map<Agent, String> ownTokens = new ConcurrentHashMap<>();
     private @Nullable MutualTls tls;
     private @Nullable Map<String, String> tokens;
-    private volatile Optional<RehearsalFiles> written = Optional.empty();
+    private volatile Optional<VerbatimFiles> written = Optional.empty();
 
     public ClusterCredentials(Cluster cluster, ClusterDirectory directory) {
         this.cluster = cluster;
@@ -51,7 +51,7 @@ public final class ClusterCredentials {
             tokens = directory.readTokens(Components.tokenNames(cluster.topology()));
             cluster.timeline().keepSecret(tokens.values());
         }
-        if (isRehearsing() && !tokens.containsKey(name)) {
+        if (hasVerbatimFiles() && !tokens.containsKey(name)) {
             String secret = UUID.randomUUID().toString();
             cluster.timeline().keepSecret(List.of(secret));
             tokens.put(name, secret);
@@ -78,12 +78,12 @@ public final class ClusterCredentials {
         tls().renew(access.operator(), access.caCertificatePem());
     }
 
-    void follow(RehearsalFiles files) {
+    void follow(VerbatimFiles files) {
         written = Optional.of(files);
     }
 
     /** Whether the user's files decide, and not Nonet, what the agents allow. */
-    public boolean isRehearsing() {
+    public boolean hasVerbatimFiles() {
         return written.isPresent();
     }
 
@@ -98,6 +98,6 @@ public final class ClusterCredentials {
 
     /** The rules of the tokens that its agents have, by their names. */
     public Map<String, String> consulTokens() {
-        return written.map(RehearsalFiles::consulTokens).orElseGet(() -> Components.consulTokens(cluster.topology()));
+        return written.map(VerbatimFiles::consulTokens).orElseGet(() -> Components.consulTokens(cluster.topology()));
     }
 }

@@ -131,7 +131,11 @@ public final class NodeCopy {
         return download(from, to, false);
     }
 
-    /** @param force whether to replace the user's files, too */
+    /**
+     * Copies a file or folder from the node to the host.
+     *
+     * @param force whether to replace the user's files, too
+     */
     public List<String> download(String from, Path to, boolean force) throws IOException {
         if (!machine.exec(LIMIT, List.of("test", "-e", from)).succeeded()) {
             throw new NoSuchFileException(machine.node().name() + ":" + from);

@@ -188,7 +188,11 @@ public record Procedure(Cluster cluster) {
         return () -> step("wait until the cluster is ready", () -> asBefore.heal(TO_BE_READY));
     }
 
-    /** @throws EnvironmentUnusableException if no server leads within an election's time */
+    /**
+     * Waits for the server that leads.
+     *
+     * @throws EnvironmentUnusableException if no server leads within an election's time
+     */
     public NodeSpec leader(AgentSystem system) {
         return findLeader(system)
                 .orElseThrow(() -> new EnvironmentUnusableException(

@@ -13,7 +13,11 @@ import java.util.Map;
 public final class SubmittedJobs {
     private SubmittedJobs() {}
 
-    /** @param model what Nonet has read from this version already */
+    /**
+     * Returns a job that was submitted in this version.
+     *
+     * @param model what Nonet has read from this version already
+     */
     public static RunningJob of(Cluster cluster, JobSpec spec, JobModel model) {
         return new RunningJob(cluster, spec, model);
     }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A change of the agents' configuration or versions that {@code nonet rehearse} tries out. It compares the current topology with the next
+ * A change of the agents' configuration or versions. It compares the current topology with the next
  * one, and tells which of the differences can be applied to a test cluster.
  *
  * @param from as it was read from the user's files, if it has any
@@ -52,7 +52,7 @@ public record AgentChange(Topology from, Topology to) {
                         true));
             }
         }
-        RehearsalAgents written = written();
+        VerbatimAgents written = written();
         for (Profile today : profiles(from)) {
             counterpart(today).ifPresent(next -> found.addAll(new SettingChanges(this, written).between(today, next)));
         }
@@ -96,12 +96,12 @@ public record AgentChange(Topology from, Topology to) {
         return List.copyOf(found);
     }
 
-    private RehearsalAgents written() {
-        return new RehearsalAgents(from, to, today -> counterpart(today).orElse(today));
+    private VerbatimAgents written() {
+        return new VerbatimAgents(from, to, today -> counterpart(today).orElse(today));
     }
 
     /** The files of a running cluster's nodes: those before the change, and those after it. */
-    public List<RehearsalFiles> filesOn(Topology running) {
+    public List<VerbatimFiles> filesOn(Topology running) {
         return written().on(running, applyTo(running));
     }
 

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps an agent's API reachable for Nonet while {@code nonet rehearse} runs that agent with the user's own ports and TLS settings. An
+ * Keeps an agent's API reachable for Nonet while that agent runs with the user's own ports and TLS settings. An
  * HAProxy on the node accepts Nonet's usual mutual TLS, and forwards to the agent's actual port, with or without TLS. Only the other nodes
  * reach the agent directly.
  */
@@ -27,7 +27,7 @@ public final class ApiProxy {
         return agent == Agent.CONSUL ? 8498 : 8497;
     }
 
-    static void write(RehearsalFiles written, NodeFiles files) {
+    static void write(VerbatimFiles written, NodeFiles files) {
         List<Agent> users = Stream.of(Agent.values()).filter(written::areUsers).toList();
         for (Agent agent : users) {
             written.of(agent, files.node).ifPresent(own -> {
@@ -68,7 +68,7 @@ public final class ApiProxy {
     }
 
     /** The image's variables would give Nomad and its tasks addresses and certificates that the files do not. */
-    private static String start(RehearsalAgent own, NodeFiles files, List<Agent> users) {
+    private static String start(VerbatimAgent own, NodeFiles files, List<Agent> users) {
         Agent agent = own.agent();
         boolean isConsul = agent == Agent.CONSUL;
         int plain = own.port("http", isConsul ? 8500 : Port.NOMAD_HTTPS.number());
@@ -128,7 +128,7 @@ public final class ApiProxy {
                                 .map(one -> "%1$s%2$s_ADDR %1$s_CACERT %1$s_CLIENT_CERT %1$s_CLIENT_KEY"
                                         .formatted(one.name(), one == Agent.CONSUL ? "_HTTP" : ""))
                                 .collect(Collectors.joining(" ")),
-                        RehearsalNode.CA_FOLDER,
+                        VerbatimNode.CA_FOLDER,
                         NodeFiles.CA_FILE,
                         NodeFiles.CERTIFICATE_FILE,
                         NodeFiles.KEY_FILE,

@@ -2,7 +2,7 @@ package io.nonet.topology.internal;
 
 import io.nonet.topology.NodeSpec;
 
-/** Maps the nodes of a topology to their names in Consul. The names are equal, unless {@code nonet rehearse} has changed {@code node_name}. */
+/** Maps the nodes of a topology to their names in Consul. The names are equal, unless a change of the agents' files has set {@code node_name}. */
 public final class ConsulNames {
     private static final String RENAMED = "--renamed";
 

@@ -24,7 +24,7 @@ public final class EffectiveSettings {
 
     /** Returns the texts of the files that Nonet writes for an agent, in the order of their names. */
     public static Map<String, String> files(Topology topology, NodeSpec node, Agent agent) {
-        return RehearsalFiles.asLaunched(topology).textsOf(node, agent);
+        return VerbatimFiles.asLaunched(topology).textsOf(node, agent);
     }
 
     /** Returns only the settings that an agent has from the user's {@code --like} folder. */

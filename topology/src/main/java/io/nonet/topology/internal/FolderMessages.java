@@ -74,7 +74,7 @@ public final class FolderMessages {
     }
 
     /**
-     * Keeps the files of the folder, so that a rehearsal can tell which have changed.
+     * Keeps the files of the folder, so that a comparison with another folder can tell which have changed.
      *
      * @param included those that are part of a template
      */

@@ -79,7 +79,7 @@ final class PlainApi implements Component {
     /**
      * Nomad has one port for both, so a connection that begins with a TLS record is passed on as it is.
      *
-     * @param asWritten the systems that follow the user's files in a rehearsal. All calls reach them as they are
+     * @param asWritten the systems that run the user's files verbatim. All calls reach them as they are
      */
     static void writeProxy(NodeFiles files, List<Agent> asWritten) {
         String unchanged = asWritten.stream()

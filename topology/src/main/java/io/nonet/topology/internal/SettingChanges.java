@@ -19,10 +19,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Lists the settings in which an agent's next configuration differs from its current one, and tells for each whether {@code nonet rehearse}
+ * Lists the settings in which an agent's next configuration differs from its current one, and tells for each whether a test cluster
  * can apply it.
  */
-record SettingChanges(AgentChange change, RehearsalAgents written) {
+record SettingChanges(AgentChange change, VerbatimAgents written) {
     List<Difference> between(Profile today, Profile next) {
         Topology from = change.from();
         Topology to = change.to();
@@ -31,7 +31,7 @@ record SettingChanges(AgentChange change, RehearsalAgents written) {
         Map<String, AgentSetting> all = new LinkedHashMap<>(old);
         all.putAll(wanted);
         List<Difference> found = new ArrayList<>();
-        Optional<RehearsalAgent> own = Optional.of(today)
+        Optional<VerbatimAgent> own = Optional.of(today)
                 .filter(any -> written.areUsers(today.agent()))
                 .map(kind -> written.of(kind, true));
         Predicate<AgentSetting> stays = setting -> own.isEmpty() && change.stays(setting);

@@ -14,20 +14,20 @@ final class SiteChange {
      * @param before empty if the setting is added
      * @param after empty if it is removed
      */
-    static Optional<Difference> of(RehearsalAgent agent, Optional<AgentSetting> before, Optional<AgentSetting> after) {
+    static Optional<Difference> of(VerbatimAgent agent, Optional<AgentSetting> before, Optional<AgentSetting> after) {
         AgentSetting setting = after.or(() -> before).orElseThrow();
         String key = setting.key();
         boolean isInBoth = before.isPresent() && after.isPresent();
-        boolean isMade = key.matches(RehearsalAgent.JOIN + "|" + RehearsalAgent.ADDRESS)
+        boolean isMade = key.matches(VerbatimAgent.JOIN + "|" + VerbatimAgent.ADDRESS)
                 ? (isInBoth ? hosts(before.get()).equals(hosts(after.get())) : agent.follows(key))
-                        && (agent.follows(key) || key.matches(RehearsalAgent.JOIN))
+                        && (agent.follows(key) || key.matches(VerbatimAgent.JOIN))
                 : agent.follows(key)
                         && !(isInBoth
-                                && key.matches(RehearsalAgent.CERTIFICATE + "|.*(management|master).*|acl_datacenter"));
+                                && key.matches(VerbatimAgent.CERTIFICATE + "|.*(management|master).*|acl_datacenter"));
         if (!isMade) {
             return Optional.empty();
         }
-        boolean isShown = RehearsalAgent.keepsItsValue(key);
+        boolean isShown = VerbatimAgent.keepsItsValue(key);
         String value =
                 after.filter(any -> isShown).map(ConfigurationWriter::value).orElse("");
         String how;

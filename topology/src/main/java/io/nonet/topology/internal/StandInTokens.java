@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The Consul ACL tokens that replace those in the user's configuration during {@code nonet rehearse}. Equal tokens get the same substitute,
+ * The Consul ACL tokens that replace those in the user's configuration while agents run it verbatim. Equal tokens get the same substitute,
  * which has the rights that HashiCorp recommends for all its uses.
  */
 final class StandInTokens {
@@ -31,17 +31,17 @@ final class StandInTokens {
     private final Set<Agent> withAcls = EnumSet.noneOf(Agent.class);
 
     /** @param agents today's and the next ones, each by its {@link WithheldSettings#nameOf name} */
-    StandInTokens(Topology topology, List<Map<String, RehearsalAgent>> agents) {
+    StandInTokens(Topology topology, List<Map<String, VerbatimAgent>> agents) {
         this.topology = topology;
         agents.stream()
                 .flatMap(some -> some.values().stream())
                 .flatMap(StandInTokens::tokens)
                 .filter(token -> token.key().matches(OF_MANAGEMENT))
                 .forEach(token -> namesBySecret.put(token.text(), TokenNames.operator(Agent.CONSUL)));
-        for (Map<String, RehearsalAgent> some : agents) {
+        for (Map<String, VerbatimAgent> some : agents) {
             for (NodeSpec node : topology.nodes()) {
                 for (Agent agent : Agent.values()) {
-                    RehearsalAgent own = some.get(WithheldSettings.nameOf(agent, node));
+                    VerbatimAgent own = some.get(WithheldSettings.nameOf(agent, node));
                     if (own != null) {
                         if (own.hasAcls()) {
                             withAcls.add(agent);
@@ -55,14 +55,14 @@ final class StandInTokens {
         }
     }
 
-    private static Stream<AgentSetting> tokens(RehearsalAgent agent) {
+    private static Stream<AgentSetting> tokens(VerbatimAgent agent) {
         return agent.stated()
                 .values()
-                .filter(setting -> setting.key().matches(RehearsalAgent.TOKEN) && agent.follows(setting.key()))
+                .filter(setting -> setting.key().matches(VerbatimAgent.TOKEN) && agent.follows(setting.key()))
                 .filter(token -> !token.text().isEmpty());
     }
 
-    private void add(AgentSetting token, RehearsalAgent agent, NodeSpec node) {
+    private void add(AgentSetting token, VerbatimAgent agent, NodeSpec node) {
         String name = namesBySecret.computeIfAbsent(token.text(), any -> "stand-in-" + (namesBySecret.size() + 1));
         if (!name.equals(TokenNames.operator(Agent.CONSUL))) {
             keys.add(token.key());
@@ -70,7 +70,7 @@ final class StandInTokens {
         }
     }
 
-    private List<String> rights(String key, RehearsalAgent agent, NodeSpec node) {
+    private List<String> rights(String key, VerbatimAgent agent, NodeSpec node) {
         if (agent.agent() == Agent.NOMAD) {
             return ofNomad(node);
         }

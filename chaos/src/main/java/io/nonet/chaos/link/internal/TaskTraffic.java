@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Controls the scripts in {@code task-traffic}, which drop or delay the traffic of tasks on each Nomad client. A command to them is called
- * an order. The scripts follow moving instances by themselves, since the process that injected a fault may have ended. For this module and
- * for trials only.
+ * an order. The scripts follow moving instances by themselves, since the process that injected a fault may have ended.
  */
 public record TaskTraffic(Cluster cluster) {
     /** The beginning of the names of their proxies. */

@@ -30,7 +30,11 @@ public final class DockerLogin {
         configuration.path("auths").properties().forEach(entry -> add(entry.getKey(), entry.getValue()));
     }
 
-    /** @throws JobFileException without the file's content, if it is no JSON object */
+    /**
+     * Reads a Docker {@code config.json}.
+     *
+     * @throws JobFileException without the file's content, if it is no JSON object
+     */
     public static DockerLogin read(Path file) {
         String text = ValuesFile.text(file);
         JsonNode configuration = text.isBlank() ? Json.object() : ValuesFile.json(file, text);

@@ -104,13 +104,21 @@ public final class ValuesFile {
         return secrets;
     }
 
-    /** @throws JobFileException if a name has another format than {@code PATH/ITEM} */
+    /**
+     * Groups values named {@code PATH/ITEM} by their paths.
+     *
+     * @throws JobFileException if a name has another format than {@code PATH/ITEM}
+     */
     public static Map<String, Map<String, String>> byPath(Map<String, String> values) {
         return byPath(
                 values, name -> "Nomad variable " + name + ": expected PATH/ITEM, such as nomad/jobs/shop/password");
     }
 
-    /** @param error the message for a name of another format */
+    /**
+     * Groups values by their paths, and refuses another name with a message of the caller's.
+     *
+     * @param error the message for a name of another format
+     */
     public static Map<String, Map<String, String>> byPath(Map<String, String> values, UnaryOperator<String> error) {
         Map<String, Map<String, String>> variables = new LinkedHashMap<>();
         values.forEach((name, value) -> {
@@ -161,7 +169,11 @@ public final class ValuesFile {
         return unmarked.stripLeading().startsWith("{") ? requireNoMark(name, text, "Nomad") : unmarked;
     }
 
-    /** @throws JobFileException if the text begins with a byte order mark */
+    /**
+     * Returns a text for a program that takes no byte order mark.
+     *
+     * @throws JobFileException if the text begins with a byte order mark
+     */
     public static String requireNoMark(String name, String text, String program) {
         if (text.startsWith(Utf8.BYTE_ORDER_MARK)) {
             throw new JobFileException(name + ": " + Utf8.MARK_REFUSED.formatted(program));
@@ -169,7 +181,11 @@ public final class ValuesFile {
         return text;
     }
 
-    /** @throws JobFileException if the file cannot be read */
+    /**
+     * Reads a file as UTF-8.
+     *
+     * @throws JobFileException if the file cannot be read
+     */
     public static String text(Path file) {
         return Utf8.withoutMark(asSaved(file));
     }

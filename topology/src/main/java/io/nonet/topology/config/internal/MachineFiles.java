@@ -14,7 +14,7 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ConsulComponent;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.internal.RehearsalFiles;
+import io.nonet.topology.internal.VerbatimFiles;
 import io.nonet.topology.pki.Identity;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.io.UncheckedIOException;
@@ -38,7 +38,7 @@ public final class MachineFiles {
      */
     public static List<MachineFile> render(
             Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
-        Map<String, NodeFiles.Text> ofComponents = RehearsalFiles.asLaunched(topology)
+        Map<String, NodeFiles.Text> ofComponents = VerbatimFiles.asLaunched(topology)
                 .render(node, addresses, new NodeFiles.Secrets() {
                     @Override
                     public String gossipKey(Agent agent) {

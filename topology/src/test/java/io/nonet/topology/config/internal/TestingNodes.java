@@ -9,7 +9,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.internal.RehearsalFiles;
+import io.nonet.topology.internal.VerbatimFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
@@ -31,7 +31,7 @@ public final class TestingNodes {
     /** The files of a node, with one gossip key, and with {@code secret-of-NAME} for each token. */
     public record Rendered(Topology topology, NodeSpec node) {
         Map<String, NodeFiles.Text> all(String gossipKey) {
-            return RehearsalFiles.asLaunched(topology).render(node, addresses(topology), new NodeFiles.Secrets() {
+            return VerbatimFiles.asLaunched(topology).render(node, addresses(topology), new NodeFiles.Secrets() {
                 @Override
                 public String gossipKey(Agent agent) {
                     return gossipKey;

@@ -6,7 +6,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.AgentChange.Difference;
-import io.nonet.topology.internal.RehearsalFiles;
+import io.nonet.topology.internal.VerbatimFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.Optional;
 public record KeptOnDisk(Difference change, List<NodeSpec> nodes, String isUsed, String instead) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    public static Optional<KeptOnDisk> of(RehearsalFiles today, Difference change) {
+    public static Optional<KeptOnDisk> of(VerbatimFiles today, Difference change) {
         Agent agent = change.agent();
         List<NodeSpec> servers = today.topology().nodes(agent.servers());
         if (change.key().endsWith("raft_logstore.backend") && change.value().equals("\"wal\"")) {

@@ -10,7 +10,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.AgentChange.Difference;
-import io.nonet.topology.internal.RehearsalFiles;
+import io.nonet.topology.internal.VerbatimFiles;
 import io.nonet.trial.internal.change.AgentErrors;
 import io.nonet.trial.internal.change.FailingTime;
 import io.nonet.trial.internal.change.Lookups;
@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
  */
 public final class Rehearsal implements AutoCloseable {
     final PlannedChange change;
-    final RehearsalFiles today;
-    final RehearsalFiles next;
+    final VerbatimFiles today;
+    final VerbatimFiles next;
     final AgentRollout agents;
     final AgentErrors errors;
     final StoredState state;
@@ -104,7 +104,7 @@ public final class Rehearsal implements AutoCloseable {
         this.made = change.agents().differences().stream()
                 .filter(Difference::isRehearsed)
                 .toList();
-        List<RehearsalFiles> files = change.agents().filesOn(cluster.topology());
+        List<VerbatimFiles> files = change.agents().filesOn(cluster.topology());
         this.today = files.get(0);
         this.next = files.get(1);
         this.agents = new AgentRollout(cluster);

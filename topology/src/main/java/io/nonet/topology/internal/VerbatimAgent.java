@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The user's own configuration files of one agent during {@code nonet rehearse}. It also tells which site-specific settings, such as ports
+ * The user's own configuration files of an agent that runs them verbatim. It also tells which site-specific settings, such as ports
  * and ACLs, take effect on the test node.
  *
  * @param stated all settings of these texts
  * @param today those of the same agent before the change
  * @param callsOwnConsul whether Consul follows the user's files, too, so that Nomad can call it as they say
  */
-record RehearsalAgent(
+record VerbatimAgent(
         Agent agent, List<AgentText> texts, AgentSettings stated, AgentSettings today, boolean callsOwnConsul) {
     static final String TOKEN =
             "acl\\.tokens\\.(agent|default|dns|initial_management|master)|acl_(agent_|master_)?token|consul\\.token";
@@ -131,6 +131,6 @@ record RehearsalAgent(
     /** Leaves out the texts, which have secrets. */
     @Override
     public String toString() {
-        return "RehearsalAgent";
+        return "VerbatimAgent";
     }
 }

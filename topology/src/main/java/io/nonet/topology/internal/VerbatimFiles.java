@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Renders the configuration files of all nodes, for a launch or for one side of a rehearsal ({@code nonet rehearse}, which tries out a
- * change of the agents). In a rehearsal, Consul or Nomad may run with the text of the user's files, and then has only the ACLs, encryption
- * and ports that these set. Otherwise it has the files with which Nonet launches it.
+ * Renders the configuration files of all nodes, for a launch or for one side of a change of the agents. During such a change, Consul or Nomad
+ * may run the user's files verbatim, and then has only the ACLs, encryption and ports that these set. Otherwise it has the files with which
+ * Nonet launches it.
  */
-public final class RehearsalFiles {
+public final class VerbatimFiles {
     private final Topology topology;
-    private final Map<String, RehearsalAgent> agents;
+    private final Map<String, VerbatimAgent> agents;
     private final StandInTokens tokens;
     private final List<String> newKeys;
 
@@ -31,7 +31,7 @@ public final class RehearsalFiles {
      * @param agents by their {@link WithheldSettings#nameOf names}
      * @param newKeys the gossip keys that no agent has today
      */
-    RehearsalFiles(Topology topology, Map<String, RehearsalAgent> agents, StandInTokens tokens, List<String> newKeys) {
+    VerbatimFiles(Topology topology, Map<String, VerbatimAgent> agents, StandInTokens tokens, List<String> newKeys) {
         this.topology = topology;
         this.agents = agents;
         this.tokens = tokens;
@@ -39,8 +39,8 @@ public final class RehearsalFiles {
     }
 
     /** Returns the files with which Nonet launches a cluster. */
-    public static RehearsalFiles asLaunched(Topology topology) {
-        return new RehearsalFiles(topology, Map.of(), new StandInTokens(topology, List.of()), List.of());
+    public static VerbatimFiles asLaunched(Topology topology) {
+        return new VerbatimFiles(topology, Map.of(), new StandInTokens(topology, List.of()), List.of());
     }
 
     public Topology topology() {
@@ -52,11 +52,11 @@ public final class RehearsalFiles {
         return all(agent).findAny().isPresent();
     }
 
-    private Stream<RehearsalAgent> all(Agent agent) {
+    private Stream<VerbatimAgent> all(Agent agent) {
         return topology.nodes(agent).stream().flatMap(node -> of(agent, node).stream());
     }
 
-    Optional<RehearsalAgent> of(Agent agent, NodeSpec node) {
+    Optional<VerbatimAgent> of(Agent agent, NodeSpec node) {
         return Optional.ofNullable(agents.get(WithheldSettings.nameOf(agent, node)));
     }
 
@@ -69,7 +69,7 @@ public final class RehearsalFiles {
         for (Agent agent : Agent.values()) {
             if (TopologyParts.of(topology).like().isPresent() && own.runs(agent)) {
                 UserBehaviour.apply(TopologyParts.of(topology).like().get(), files, agent, areUsers(agent));
-                of(agent, own).ifPresent(written -> new RehearsalNode(this, written, files).write());
+                of(agent, own).ifPresent(written -> new VerbatimNode(this, written, files).write());
             }
         }
         if (!agents.isEmpty()) {
@@ -122,11 +122,11 @@ public final class RehearsalFiles {
         return areUsers(agent)
                 ? topology.nodes(agent.servers()).stream()
                         .flatMap(server -> of(agent, server).stream())
-                        .anyMatch(RehearsalAgent::hasAcls)
+                        .anyMatch(VerbatimAgent::hasAcls)
                 : topology.acl() && topology.agents().contains(agent);
     }
 
-    /** Whether Nonet's calls need the operator's token at some time of the rehearsal. Without ACLs, Nomad refuses a drain that has one. */
+    /** Whether Nonet's calls need the operator's token at some time of the change. Without ACLs, Nomad refuses a drain that has one. */
     public boolean needsToken(Agent agent) {
         return hasAcls(agent) || tokens.isEverAsked(agent);
     }
@@ -171,7 +171,7 @@ public final class RehearsalFiles {
                     + String.join(", ", tokens.keys()) + ". Check that yours exist, and have these rights.");
         }
         if (agents.values().stream().flatMap(own -> own.stated().values()).anyMatch(setting -> setting.key()
-                .matches(RehearsalAgent.CERTIFICATE))) {
+                .matches(VerbatimAgent.CERTIFICATE))) {
             premises.add("Valid certificates of one authority took the place of yours.");
         }
         return premises;

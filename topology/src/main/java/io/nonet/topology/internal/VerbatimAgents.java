@@ -14,10 +14,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Decides for {@code nonet rehearse} whether Consul's and Nomad's agents run with the user's own files, and which files each node gets.
+ * Decides for a change of the agents whether Consul's and Nomad's agents run with the user's own files, and which files each node gets.
  * They keep Nonet's files if the user's agents get from elsewhere what they need to find each other.
  */
-final class RehearsalAgents {
+final class VerbatimAgents {
     private final Topology from;
     private final Topology to;
     private final UnaryOperator<Profile> counterpart;
@@ -25,7 +25,7 @@ final class RehearsalAgents {
     private final Map<Agent, String> reasons = new EnumMap<>(Agent.class);
 
     /** @param counterpart the next one for each of today's kinds of agent */
-    RehearsalAgents(Topology from, Topology to, UnaryOperator<Profile> counterpart) {
+    VerbatimAgents(Topology from, Topology to, UnaryOperator<Profile> counterpart) {
         this.from = from;
         this.to = to;
         this.counterpart = counterpart;
@@ -36,18 +36,18 @@ final class RehearsalAgents {
         if (kinds(agent).findAny().isEmpty()
                 || both(agent).anyMatch(own -> own.texts().isEmpty())) {
             return Optional.of("one of its roles has no file");
-        } else if (both(agent).anyMatch(RehearsalAgent::isOpen)) {
+        } else if (both(agent).anyMatch(VerbatimAgent::isOpen)) {
             return Optional.of("a template leaves some of these open");
         } else if (!today(agent).allMatch(own -> own.suits(from.versions().of(agent)))
                 || !next(agent).allMatch(own -> own.suits(to.versions().of(agent)))) {
             return Optional.of("its files have such keys of another version");
-        } else if (from.acl() && today(Agent.values()).noneMatch(RehearsalAgent::hasAcls)) {
+        } else if (from.acl() && today(Agent.values()).noneMatch(VerbatimAgent::hasAcls)) {
             return Optional.of("no file turns its ACLs on");
         } else if (agent == Agent.NOMAD) {
             return Optional.empty();
         } else if (from.connect()
                 != DerivedCluster.hasConnect(
-                        today(agent).map(RehearsalAgent::stated).toList())) {
+                        today(agent).map(VerbatimAgent::stated).toList())) {
             return Optional.of("no file turns Connect on");
         }
         return Optional.of("Nonet cannot provide for auto_config or workload identities")
@@ -71,15 +71,15 @@ final class RehearsalAgents {
                 .filter(kind -> List.of(agents).contains(kind.agent()));
     }
 
-    private Stream<RehearsalAgent> today(Agent... agents) {
+    private Stream<VerbatimAgent> today(Agent... agents) {
         return kinds(agents).map(kind -> of(List.of(kind), false, true));
     }
 
-    private Stream<RehearsalAgent> next(Agent... agents) {
+    private Stream<VerbatimAgent> next(Agent... agents) {
         return kinds(agents).map(kind -> of(List.of(kind), true, true));
     }
 
-    private Stream<RehearsalAgent> both(Agent... agents) {
+    private Stream<VerbatimAgent> both(Agent... agents) {
         return Stream.concat(today(agents), next(agents));
     }
 
@@ -97,15 +97,15 @@ final class RehearsalAgents {
     }
 
     /** One of today's kinds, before or after the change. */
-    RehearsalAgent of(Profile kind, boolean isNext) {
+    VerbatimAgent of(Profile kind, boolean isNext) {
         return of(List.of(kind), isNext, areUsers(Agent.CONSUL));
     }
 
-    private RehearsalAgent of(List<Profile> kinds, boolean isNext, boolean callsOwnConsul) {
+    private VerbatimAgent of(List<Profile> kinds, boolean isNext, boolean callsOwnConsul) {
         List<Profile> own = isNext ? kinds.stream().map(counterpart).toList() : kinds;
         AgentProfiles profiles = TopologyParts.of(isNext ? to : from).like().orElseThrow();
         Agent agent = kinds.get(0).agent();
-        return new RehearsalAgent(
+        return new VerbatimAgent(
                 agent,
                 own.stream().flatMap(kind -> profiles.texts(kind).stream()).toList(),
                 Merge.of(agent, own.stream().map(profiles::stated).toList()),
@@ -118,26 +118,26 @@ final class RehearsalAgents {
     }
 
     /** The files of a running cluster before the change, and after it. */
-    List<RehearsalFiles> on(Topology running, Topology changed) {
-        List<Map<String, RehearsalAgent>> agents = List.of(agents(running, false), agents(running, true));
+    List<VerbatimFiles> on(Topology running, Topology changed) {
+        List<Map<String, VerbatimAgent>> agents = List.of(agents(running, false), agents(running, true));
         List<String> todays = keys(agents.get(0)).toList();
         List<String> newKeys =
                 keys(agents.get(1)).filter(key -> !todays.contains(key)).toList();
         StandInTokens tokens = new StandInTokens(running, agents);
         return List.of(
-                new RehearsalFiles(running, agents.get(0), tokens, newKeys),
-                new RehearsalFiles(changed, agents.get(1), tokens, newKeys));
+                new VerbatimFiles(running, agents.get(0), tokens, newKeys),
+                new VerbatimFiles(changed, agents.get(1), tokens, newKeys));
     }
 
-    private static Stream<String> keys(Map<String, RehearsalAgent> agents) {
+    private static Stream<String> keys(Map<String, VerbatimAgent> agents) {
         return agents.values().stream()
                 .flatMap(own -> own.gossipKey().stream())
                 .distinct()
                 .sorted();
     }
 
-    private Map<String, RehearsalAgent> agents(Topology running, boolean isNext) {
-        Map<String, RehearsalAgent> agents = new HashMap<>();
+    private Map<String, VerbatimAgent> agents(Topology running, boolean isNext) {
+        Map<String, VerbatimAgent> agents = new HashMap<>();
         for (Agent agent : running.agents().stream().filter(this::areUsers).toList()) {
             AgentProfiles like = TopologyParts.of(running).like().orElseThrow();
             for (NodeSpec node : running.nodes(agent)) {

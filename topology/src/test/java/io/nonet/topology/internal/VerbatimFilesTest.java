@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the agents of a rehearsal get of the user's files. */
-class RehearsalFilesTest {
+class VerbatimFilesTest {
     private static final Map<String, String> PLAIN = Map.of(
             "consul-server.hcl", "data_dir = \"/opt/consul\"\nserver = true\nbootstrap_expect = 1\n",
             "consul-client.hcl", "data_dir = \"/opt/consul\"\nretry_join = [\"consul.example\"]\n",
@@ -41,11 +41,11 @@ class RehearsalFilesTest {
         return Topology.builder().like("files", files, List.of()).build();
     }
 
-    private static RehearsalFiles next(Topology today, Topology next) {
+    private static VerbatimFiles next(Topology today, Topology next) {
         return new AgentChange(today, next).filesOn(today).get(1);
     }
 
-    private static AgentSettings settings(RehearsalFiles files, Agent agent) {
+    private static AgentSettings settings(VerbatimFiles files, Agent agent) {
         List<List<AgentSetting>> read = new ArrayList<>();
         files.textsOf(files.topology().nomadClients().get(0), agent)
                 .forEach((name, text) -> read.add(ConfigurationReader.read(name, text)));
@@ -53,7 +53,7 @@ class RehearsalFilesTest {
     }
 
     private static List<String> restarted(Topology today, Topology next) {
-        List<RehearsalFiles> files = new AgentChange(today, next).filesOn(today);
+        List<VerbatimFiles> files = new AgentChange(today, next).filesOn(today);
         return today.agents().stream()
                 .flatMap(agent -> today.nodes(agent).stream()
                         .filter(node -> !files.get(0)
@@ -65,7 +65,7 @@ class RehearsalFilesTest {
 
     @Test
     void agentsHaveNoMoreThanTheirFilesGiveThem() {
-        RehearsalFiles files = next(like(), like("consul", DENY));
+        VerbatimFiles files = next(like(), like("consul", DENY));
 
         assertThat(settings(files, Agent.CONSUL).has("tls", "encrypt", "acl.tokens", "ports.https"))
                 .isFalse();
@@ -80,7 +80,7 @@ class RehearsalFilesTest {
 
     @Test
     void equalTokensStayEqualAndGetTheRightsOfAllTheirUses() {
-        RehearsalFiles files = next(
+        VerbatimFiles files = next(
                 like(),
                 like(
                         "consul",
@@ -159,14 +159,14 @@ class RehearsalFilesTest {
             acl { enabled = true, default_policy = 'deny' }  | acl { enabled = true } | acl.default_policy |
             """)
     void noFileOfNonetsUndoesAChange(String before, String after, String key, String value) {
-        RehearsalFiles files = next(like("consul", before), like("consul", after));
+        VerbatimFiles files = next(like("consul", before), like("consul", after));
 
         assertThat(settings(files, Agent.CONSUL).text(key)).isEqualTo(Optional.ofNullable(value));
     }
 
     @Test
     void aMovedFolderIsAnotherAndTodaysIsNonetsUsualOne() {
-        List<RehearsalFiles> files = new AgentChange(like(), like("nomad", "data_dir = '/srv'")).filesOn(like());
+        List<VerbatimFiles> files = new AgentChange(like(), like("nomad", "data_dir = '/srv'")).filesOn(like());
 
         assertThat(settings(files.get(0), Agent.NOMAD).text("data_dir")).hasValue("/var/lib/nomad");
         assertThat(settings(files.get(1), Agent.NOMAD).text("data_dir")).hasValue("/var/lib/nomad-next");
@@ -181,7 +181,7 @@ class RehearsalFilesTest {
         AgentChange change = new AgentChange(
                 Topology.builder().like("a", today, List.of()).build(),
                 Topology.builder().like("b", next, List.of()).build());
-        RehearsalFiles files = change.filesOn(change.from()).get(1);
+        VerbatimFiles files = change.filesOn(change.from()).get(1);
 
         assertThat(change.differences()).extracting(Difference::isRehearsed).containsExactly(false);
         assertThat(settings(files, Agent.CONSUL).has("tls")).isTrue();
@@ -198,7 +198,7 @@ class RehearsalFilesTest {
             AgentChange change = new AgentChange(today, next);
 
             assertThat(change.differences().toString()).as("seed " + seed).doesNotContain("private");
-            for (RehearsalFiles files : change.filesOn(today)) {
+            for (VerbatimFiles files : change.filesOn(today)) {
                 assertThat(files.areUsers(Agent.CONSUL) && files.areUsers(Agent.NOMAD))
                         .as("seed " + seed)
                         .isTrue();
@@ -215,7 +215,7 @@ class RehearsalFilesTest {
                 .filter(row -> row.versions().contains(agent == Agent.CONSUL ? "1.14.3" : "1.6.3"))
                 .map(SettingTable.Row::key)
                 .filter(key -> !key.matches(".*(\\*|auto_config|_identity|host_network).*")
-                        && !RehearsalAgent.keepsItsValue(key))
+                        && !VerbatimAgent.keepsItsValue(key))
                 .toList());
         Collections.shuffle(keys, random);
         List<String> chosen = new ArrayList<>(keys.subList(0, 30));
@@ -230,7 +230,7 @@ class RehearsalFilesTest {
                 .collect(Collectors.joining());
     }
 
-    private static String all(RehearsalFiles files, NodeSpec node) {
+    private static String all(VerbatimFiles files, NodeSpec node) {
         return files.withPlaceholders(node).values().stream()
                 .map(NodeFiles.Text::content)
                 .collect(Collectors.joining());

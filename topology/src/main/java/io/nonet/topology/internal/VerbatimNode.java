@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes the user's own configuration files onto one node for {@code nonet rehearse}, and removes from Nonet's file the settings that only
+ * Writes the user's own configuration files onto one node, and removes from Nonet's file the settings that only
  * those may decide. Site-specific values are replaced in place. Settings that Nonet makes itself, such as addresses, and those that must
  * not run here, such as watches, are blanked out.
  */
-record RehearsalNode(RehearsalFiles all, RehearsalAgent written, NodeFiles files) {
+record VerbatimNode(VerbatimFiles all, VerbatimAgent written, NodeFiles files) {
     /** Has only the authority's certificate. {@link ApiProxy} makes it. */
     static final String CA_FOLDER = "/etc/nonet/authorities";
 
@@ -93,7 +93,7 @@ record RehearsalNode(RehearsalFiles all, RehearsalAgent written, NodeFiles files
     private Optional<String> statedPort(String... lists) {
         return Arrays.stream(lists)
                 .flatMap(key -> written.stated().texts(key).stream())
-                .flatMap(address -> RehearsalAgent.portOf(address).stream())
+                .flatMap(address -> VerbatimAgent.portOf(address).stream())
                 .findFirst();
     }
 
@@ -110,7 +110,7 @@ record RehearsalNode(RehearsalFiles all, RehearsalAgent written, NodeFiles files
         if (written.follows(setting.key())) {
             // Only a text gets a stand-in.
             return !setting.key().equals("ports.dns")
-                    && (RehearsalAgent.keepsItsValue(setting.key()) || setting.form() == AgentSetting.Form.TEXT);
+                    && (VerbatimAgent.keepsItsValue(setting.key()) || setting.form() == AgentSetting.Form.TEXT);
         }
         return !UserBehaviour.staysAway(files, written.agent(), setting)
                 && SettingTable.find(written.agent(), setting)
@@ -131,16 +131,16 @@ record RehearsalNode(RehearsalFiles all, RehearsalAgent written, NodeFiles files
                     .text(key)
                     .orElse(""));
         }
-        if (!written.follows(key) || RehearsalAgent.keepsItsValue(key) || value.isEmpty()) {
+        if (!written.follows(key) || VerbatimAgent.keepsItsValue(key) || value.isEmpty()) {
             return Optional.empty();
         }
-        if (key.matches(RehearsalAgent.TOKEN)) {
+        if (key.matches(VerbatimAgent.TOKEN)) {
             return Optional.of(files.token(all.tokenFor(value)));
-        } else if (key.matches(RehearsalAgent.GOSSIP_KEY)) {
+        } else if (key.matches(VerbatimAgent.GOSSIP_KEY)) {
             return Optional.of(gossipKey(value));
-        } else if (key.matches(RehearsalAgent.ADDRESS)) {
+        } else if (key.matches(VerbatimAgent.ADDRESS)) {
             return Optional.of(value.replaceFirst("(?s)^(https?://)?.*", "$1") + "127.0.0.1:"
-                    + RehearsalAgent.portOf(value).orElse(key.contains("grpc") ? "8502" : "8500"));
+                    + VerbatimAgent.portOf(value).orElse(key.contains("grpc") ? "8502" : "8500"));
         }
         return Optional.of(
                 switch (key.substring(key.lastIndexOf('.') + 1)) {
