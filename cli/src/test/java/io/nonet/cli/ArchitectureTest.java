@@ -24,14 +24,14 @@ import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.GossipRotation;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Reconfiguration;
-import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.cluster.internal.Operations;
+import io.nonet.cluster.internal.ServiceControl;
 import java.io.FileDescriptor;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.testing.PartialProvisioner;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;

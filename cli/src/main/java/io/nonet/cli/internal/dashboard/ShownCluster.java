@@ -2,8 +2,8 @@ package io.nonet.cli.internal.dashboard;
 
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.topology.NodeSpec;

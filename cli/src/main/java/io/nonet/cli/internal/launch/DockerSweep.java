@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.launch;
 
 import io.nonet.cli.internal.command.HumanText;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;

@@ -2,10 +2,10 @@ package io.nonet.cli.internal.record;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.RunStarted;

@@ -2,8 +2,8 @@ package io.nonet.cli.internal.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.testing.PartialMachine;

@@ -1,6 +1,5 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.jobs.internal.fit.ClusterFit;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
@@ -15,6 +14,7 @@ import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;

@@ -1,6 +1,5 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.LoneMachine;
 import io.nonet.jobs.internal.fit.ClusterFit;
@@ -10,6 +9,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobParser;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.scenarios.workload.internal.SharedVariables;
 import io.nonet.topology.Topology;

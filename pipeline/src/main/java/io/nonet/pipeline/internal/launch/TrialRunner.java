@@ -1,6 +1,5 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ShutdownHook;
@@ -30,6 +29,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSource;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
