@@ -10,10 +10,12 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A job is disturbed only after its deployment has ended, unless that waits for an operator. */
+@Tag("trial")
 class SurvivalIT {
     @RegisterExtension
     static final NonetExtension NONET =
