@@ -18,6 +18,9 @@ import java.util.function.Supplier;
  * overdue runs of this user and this project, and restarts the reapers of the others. Connects to nothing unless a run is due. A failure is
  * only a warning.
  *
+ * <p>It waits up to two minutes for a removal. If the token is not that of the launch and its account has no droplets of the run, they may
+ * be in another account. It then warns until {@code nonet down --on digitalocean --run ID}.
+ *
  * @param project absolute
  * @param say gets each message
  */

@@ -13,6 +13,21 @@ import java.util.concurrent.ConcurrentHashMap;
  * Records the interventions with which Nonet gets a cluster to recover that would do so late or never, such as a {@code join} after a
  * partition. Nobody does this in production, so a repair must come after all checks and measurements that it could improve. Reports list
  * repairs apart from the test's own steps, and {@code --no-repair} turns them off.
+ *
+ * <p>These are the repairs:
+ *
+ * <ul>
+ *   <li>In any wait for a ready cluster: joining agents again, and making a client eligible after its {@code drain_on_shutdown}.
+ *   <li>In {@code heal} and {@code start}: restoring the agents' tokens, and machines, services, disks and links that no recorded fault has broken;
+ *       finishing interrupted operations.
+ *   <li>In a change of nodes: telling clients the servers' addresses, making a Nomad server leave and join again, and making the servers
+ *       forget a wiped node's id.
+ *   <li>After a restore: replacing allocations that have ended, and renewing the clients' identities.
+ *   <li>After a restore, or a wipe of all servers: restarting agents so that they register, restoring Consul's tokens, and telling Vault
+ *       Nomad's keys.
+ * </ul>
+ *
+ * <p>Nomad's operator token is created again even without repairs, because Nonet needs it to see the cluster.
  */
 public final class Repair {
     /** The id of all such steps in a run file. */

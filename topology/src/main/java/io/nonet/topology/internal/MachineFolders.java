@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 /**
  * Works out which machine each of the user's configuration files belongs to, and gives it the path that it would have in that machine's
  * {@code consul.d} or {@code nomad.d}.
+ *
+ * <p>A file's keys decide whose it is, and only then its name. Outside {@code consul.d} and {@code nomad.d}, a file that enables no role adds to the
+ * nearest agents. It adds only to servers or to clients if its name has that word as a whole and its blocks agree.
  */
 final class MachineFolders {
     private MachineFolders() {}

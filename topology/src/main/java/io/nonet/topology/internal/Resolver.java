@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * resolver for all others. So those still resolve while Consul is down.
  *
  * <p>Nothing listens on port 53, which stays free for tasks: the packet filter redirects the queries.
+ *
+ * <p>At the node's address, port 53 takes only UDP. If a Docker task maps that port, the task gets the queries instead.
  */
 final class Resolver implements Component {
     /** The address that jobs know from a usual Docker host. The node has no interface with it. */

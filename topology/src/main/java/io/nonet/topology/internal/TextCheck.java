@@ -23,6 +23,10 @@ import java.util.stream.Stream;
 /**
  * Has the real {@code consul} or {@code nomad} program validate the user's configuration files, after {@link StandInText} has replaced
  * their secrets. When a setting is refused, it validates again without that setting, so that it finds all errors.
+ *
+ * <p>A syntax error, or a key that no version has, is an error. A key of another version is an error if the user has chosen the version,
+ * and is otherwise left out. A refused value is only a warning if it reaches no node and the version is the default, since the user's own
+ * version may accept it. What a template leaves open is not judged.
  */
 public final class TextCheck {
     private static final Pattern UNKNOWN_KEYS = Pattern.compile(

@@ -13,6 +13,10 @@ import java.util.regex.Pattern;
  * The user's own configuration files of an agent that runs them verbatim. It also tells which site-specific settings, such as ports
  * and ACLs, take effect on the test node.
  *
+ * <p>Equal tokens share one placeholder, and a new gossip key becomes another of Nonet's. Today's data folder, {@code node_name} and {@code ports.dns}
+ * map to the node's own; any other value maps to an empty folder, a new name and another port. Addresses of agents become those of the
+ * nodes, with the user's port. Other ports, the switches of TLS and gossip, and {@code domain} stay as they are.
+ *
  * @param stated all settings of these texts
  * @param today those of the same agent before the change
  * @param callsOwnConsul whether Consul follows the user's files, too, so that Nomad can call it as they say

@@ -109,7 +109,7 @@ public final class SelftestReport {
         return platform.equals("Linux/amd64");
     }
 
-    /** The results without secrets and names; {@code docs/reference/versions.md} lists the fields. */
+    /** The results without secrets and names. The help of {@code --output} lists the fields. */
     public ObjectNode json() {
         Anonymizer anonymizer = Anonymizer.ofThisComputer(context, redaction, topology);
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("schema", "nonet-selftest/1");

@@ -49,7 +49,8 @@ public final class SelftestCommand extends CliCommand {
     @Option(
             names = "--output",
             paramLabel = "FILE",
-            description = "The file for the results. Default: nonet-selftest.json.")
+            description = "The file for the results, in JSON: schema, nonet, result, versions, host, and checks with"
+                    + " id, result, detail and seconds. Default: nonet-selftest.json.")
     private Path output = Path.of("nonet-selftest.json");
 
     @Option(names = "--json", description = "Print that file's JSON instead of a table.")

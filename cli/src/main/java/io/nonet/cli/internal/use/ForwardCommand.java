@@ -71,7 +71,8 @@ public final class ForwardCommand extends ClusterCommand {
 
     @Option(
             names = "--json",
-            description = "Print the address and the instances as a line of JSON, and another at each change.")
+            description = "Print a line of JSON at the start and at each change: service, provider, address, port,"
+                    + " the healthy instances (node, address, port), and the number of unhealthy ones.")
     private boolean json;
 
     @Override

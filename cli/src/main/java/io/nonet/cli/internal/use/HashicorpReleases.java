@@ -30,6 +30,9 @@ import java.util.zip.ZipFile;
 /**
  * HashiCorp's release site, or a mirror of it.
  *
+ * <p>The key in {@code images/publishers} is valid until March 2030. Releases that were signed before then stay valid, and later ones need a
+ * renewed key. Since a mirror must serve signed releases, a user's own builds need {@code --binaries}.
+ *
  * @param site the address, without a slash at the end
  * @param key the OpenPGP key that signs the lists of checksums, in ASCII armor
  */

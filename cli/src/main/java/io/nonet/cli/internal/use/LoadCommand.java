@@ -90,7 +90,11 @@ public final class LoadCommand extends ClusterCommand {
             description = "Leave the keys in the cluster, for example to make its snapshots large.")
     private boolean keepsData;
 
-    @Option(names = "--json", description = "Print the result as one JSON object.")
+    @Option(
+            names = "--json",
+            description = "Print the result as one JSON object: seconds, askedRate, reachedRate, acknowledged, failed,"
+                    + " failures (by reason), notSent, longestGapSeconds, and latencyMillis (median, p99, max). A"
+                    + " write that has failed may still have happened.")
     private boolean json;
 
     /** Parses a number of bytes. */

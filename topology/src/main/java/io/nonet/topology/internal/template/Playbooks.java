@@ -22,7 +22,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the playbooks and the inventory of a repository, and from them the files that each host gets. */
+/**
+ * Finds the playbooks and the inventory of a repository, and from them the files that each host gets.
+ *
+ * <p>Without an inventory, each group with a word such as {@code server} or {@code client} is one kind of machine. A host is taken to run Debian, and
+ * to have its name in the inventory. A task that depends on a registered result is taken to run, unless it chooses between two texts.
+ */
 final class Playbooks {
     /** The user chooses among several inventories by this variable of Ansible's. */
     private static final String CHOICE = "inventory_file";

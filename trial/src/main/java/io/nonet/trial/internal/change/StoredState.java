@@ -29,6 +29,13 @@ import java.util.function.Consumer;
 /**
  * Reads the data that Consul and Nomad have stored, and compares it before and after the change that {@code nonet rehearse} tries out. Of a
  * value it keeps only a checksum. Not thread-safe.
+ *
+ * <ul>
+ *   <li>Each agent must still accept a write of Consul's largest value, and keys with unusual names must still be readable by name.
+ *   <li>Each Nomad variable and each configuration entry must still be writable. Services and entries are compared by their names.
+ *   <li>A job of the snapshot stays stopped. If {@code nomad job plan} could place it, it still must.
+ *   <li>What changes before the rollout, such as a key that a job writes, is left out.
+ * </ul>
  */
 public final class StoredState {
     static final int AT_ONCE = 8;

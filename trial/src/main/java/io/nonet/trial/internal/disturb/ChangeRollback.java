@@ -21,6 +21,9 @@ import java.util.Optional;
 /**
  * The last step of {@code nonet rehearse}, which undoes the change of the agents. It restores the old configuration files, or the old
  * versions together with the snapshot from before, since no agent can be downgraded with its data.
+ *
+ * <p>Old files come back in the reverse order, and the cluster need not work until the last agent has them. It also removes the keyrings of
+ * a new gossip key, and makes drained clients eligible.
  */
 record ChangeRollback(Rehearsal rehearsal) implements DisturbanceAction {
     private static final String OF_SNAPSHOT =

@@ -25,7 +25,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The main step of {@code nonet rehearse}: it rolls out a change of the agents' configuration or versions, and looks for what that has broken. */
+/**
+ * The main step of {@code nonet rehearse}: it rolls out a change of the agents' configuration or versions, and looks for what that has broken.
+ *
+ * <p>Half-way through the clients, it runs a new task on an old and on a new one. After an upgrade it restarts the leader once more. If
+ * Nomad gets its first token together with a change of Consul's ACLs, Nomad comes first, and every group starts anew before Consul is
+ * restarted. Consul would otherwise refuse a service that was registered without a token.
+ *
+ * <p>After the restart of a server, all servers must have their votes. After that of the last server, and of each client, all agents must
+ * see each other and reach the servers. If they lose each other and no changed setting explains that, the restart is repeated once, and
+ * then the round is inconclusive.
+ */
 record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
     /** An agent's restart may fail requests, whatever it changes. So they are compared with those in the round without the change. */
     static final Impact IMPACT = Impact.of(Kind.OUTAGE, DisturbanceEffect.ENDS_TASKS);
