@@ -30,6 +30,9 @@ import java.util.stream.Stream;
 /**
  * A fault of the network between nodes, such as a partition or latency.
  *
+ * <p>Its proof leaves out the links to an agent that another fault has broken. If no link is left, the fault is refused. Helper containers, such
+ * as load balancers, count as the host.
+ *
  * @param links the affected links, and what happens to them
  */
 @JsonTypeName("network")

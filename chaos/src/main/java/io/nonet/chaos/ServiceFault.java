@@ -29,6 +29,17 @@ import java.util.Set;
  *
  * <p>An effect that needs Toxiproxy, such as a latency, first resets the connections that are open.
  *
+ * <p>It has these limits:
+ *
+ * <ul>
+ *   <li>It hits only exposed services, and instances at the address of a node. Calls within an allocation over {@code localhost} are not hit.
+ *   <li>It follows moves within about a second. A node that is no Nomad client keeps the instances that it had at the injection.
+ *   <li>A check is hit if it calls the instance's port at the node's address. For a service that is no task, {@code 127.0.0.1} counts, too.
+ *   <li>The proof needs a TCP port, and a delay cannot be proved for a service that closes each connection at once. UDP is not delayed.
+ *   <li>Calls that match two delays of one service get only one of them.
+ *   <li>Nodes normally repeat a SYN only once. While a fault drops calls, all Nomad clients use Linux's usual {@code tcp_syn_retries} of 6.
+ * </ul>
+ *
  * @param from the callers: {@code service:NAME}, {@code group:JOB/GROUP}, the name of a node, or {@code *} for all
  * @param to {@code service:NAME}
  * @param oneWay if not, and both are services, it also hits the calls of the second to the first

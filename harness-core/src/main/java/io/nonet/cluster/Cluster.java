@@ -102,6 +102,8 @@ public final class Cluster implements AutoCloseable {
     /**
      * Returns a client for any Consul server. Each call goes to the first that no active fault has hit or cut off, and to the next if that
      * one is down. For the services and checks of one agent, name its node.
+     *
+     * <p>It never repeats a write that may have arrived, or a call that has timed out. During an election a call can still fail.
      */
     public ConsulClient consul() {
         return parts.clients().consul(ClusterClients.ANY_SERVER);
@@ -230,6 +232,10 @@ public final class Cluster implements AutoCloseable {
      *
      * <p>The service has no health check. Its TCP connections pass through this process. It lasts until the cluster is reset or removed,
      * which leaves the container running. Safe to repeat with the same arguments.
+     *
+     * <p>A container of Nonet's listens at the service's address, and passes each connection through Docker's API. So your container does not
+     * join the cluster's network. If you stop it, calls are reset; after {@code start()} they reach the new one. Your server also sees a few
+     * connections of Nonet's, which send nothing, or only line feeds.
      *
      * @param name the service's name, such as {@code db}
      * @return the service's address on the cluster's network

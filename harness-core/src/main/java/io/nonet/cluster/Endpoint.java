@@ -73,6 +73,9 @@ public final class Endpoint {
      * Where this Consul agent answers DNS queries, over UDP and TCP. The port is this process's, and stays until the cluster is closed. The
      * addresses in the answers are those of the cluster's own network.
      *
+     * <p>A query gets no response while the agent is cut off, killed or without power, and {@code Chaos.slowDown} does not delay it. With ACLs,
+     * ask the agent of a Nomad client, since only those have a token for DNS.
+     *
      * @throws IllegalStateException if it is an agent of Nomad
      */
     public InetSocketAddress dns() {

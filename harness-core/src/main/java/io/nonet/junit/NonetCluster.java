@@ -39,6 +39,9 @@ import org.testcontainers.lifecycle.TestLifecycleAware;
  * logs.
  *
  * <p>It reads the system properties of {@link NonetExtension}, but {@code nonet.cluster} only after {@link #orRunning}.
+ *
+ * <p>Nonet does not see how tests end if the cluster is in a resource of Quarkus, which has a class loader of its own, or if a test itself stops
+ * the cluster. That does not affect the build's result. {@link NonetTest} does see the results of a {@code @QuarkusTest}.
  */
 public final class NonetCluster implements Startable, TestLifecycleAware {
     private static final Logger LOG = LoggerFactory.getLogger(NonetCluster.class);

@@ -81,6 +81,13 @@ import org.junit.jupiter.api.extension.TestWatcher;
  *       needs the artifact {@code nonet-cloud-adapter-do}, and in {@code nonet.budget} the US dollars that the whole build may spend
  *   <li>{@code nonet.ryuk}: {@code false} turns Testcontainers' Ryuk off
  * </ul>
+ *
+ * <p>Parallel tests of one topology take turns on one cluster. A class with a set-up holds the cluster until its end. If it waits for another
+ * test in turn, as for a {@code @ResourceLock}, that test gets a cluster of its own; with {@code nonet.cluster} it fails instead. If a
+ * {@code @MethodSource} takes the cluster, there is no reset between the invocations of its test.
+ *
+ * <p>A test that an assumption aborts is skipped in the report, and one that Ctrl-C cuts short is inconclusive. The command that repeats a
+ * failed test is for the plugin that ran it. Run it in the folder in which you started the build.
  */
 public final class NonetExtension
         implements BeforeEachCallback,

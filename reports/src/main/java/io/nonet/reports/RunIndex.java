@@ -70,7 +70,7 @@ public final class RunIndex {
 
     /**
      * Writes the reports of the runs that began at a certain time or later. No Java code calls this: in {@code mvn verify} an Ant
-     * task in {@code scenarios/pom.xml} does, after the scenarios. Users may have copied that task, so this class keeps its name.
+     * task in Nonet's {@code pom.xml} does, after the scenarios. Users may have copied that task, so this class keeps its name.
      *
      * @param arguments the folder of the runs, the time as in their names, and the title of the index
      */

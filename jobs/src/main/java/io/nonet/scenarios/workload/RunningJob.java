@@ -41,6 +41,26 @@ import org.jspecify.annotations.Nullable;
  * the cause, and one that reaches its limit a {@link org.awaitility.core.ConditionTimeoutException} with what it saw last. With its usual limit a wait also ends
  * once it is unlikely to succeed, and with one of your own only if it cannot. Methods that only
  * look, such as {@link #running} and {@link #healthy}, return the allocations of all versions.
+ *
+ * <p>A wait cannot succeed in these cases:
+ *
+ * <ul>
+ *   <li>The job was stopped or purged, or its deployment has failed, is paused, or has canaries that wait for {@link #promote}.
+ *   <li>A task's program is missing, or a task has failed and Nomad neither restarts nor reschedules it.
+ *   <li>An allocation is missing, and for 4 s Nomad has had no plan to start one, while all clients are ready.
+ * </ul>
+ *
+ * <p>It is unlikely to succeed in cases such as these:
+ *
+ * <ul>
+ *   <li>The clients lack room or metadata, or are ineligible, and no batch job or drain is under way that could change that.
+ *   <li>A lost copy has been on an isolated node for 45 s.
+ *   <li>A task that never was healthy fails again and again.
+ *   <li>A template waits for a key or variable that no task could write.
+ * </ul>
+ *
+ * <p>Waits and assertions also look at the processes on the clients, for the drivers {@code docker}, {@code exec}, {@code java} and
+ * {@code raw_exec}. An allocation without a process, or on an isolated node, is not healthy.
  */
 public final class RunningJob {
     private final Cluster cluster;
@@ -215,6 +235,8 @@ public final class RunningJob {
     /**
      * Starts clients that request a path from the job's first service in Consul, once an instance of any version passes its checks. Returns
      * after the first answer, whether good or bad.
+     *
+     * <p>They send about ninety requests a second, and none to an address outside the cluster.
      *
      * @throws IllegalStateException if the job has no such service
      */

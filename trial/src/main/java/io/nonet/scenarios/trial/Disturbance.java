@@ -50,7 +50,12 @@ public enum Disturbance {
     RESTARTED_AGENT,
     /** All clients of its datacenter lose power until the jobs run elsewhere. Skipped if the clients have only one. */
     LOST_DATACENTER,
-    /** Each service that a group calls answers it late, one after the other. Skipped if no group calls or looks up another. */
+    /**
+     * Each service that a group calls answers it late, one after the other. Skipped if no group calls or looks up another.
+     *
+     * <p>A response takes a third longer than the request time-out, but at most 8 s. So with a time-out of 8 s or more, go by {@link
+     * #LOST_DEPENDENCY}. Both last for 10 s, for three request time-outs, or until a {@code check_restart} could act, whichever is longest.
+     */
     SLOW_DEPENDENCY,
     /** Each service that a group calls does not answer it at all, one after the other. */
     LOST_DEPENDENCY,

@@ -33,7 +33,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a file of events: one JSON object a line, or Jepsen's {@code history.edn}; see {@code docs/reference/consistency.md}. */
+/**
+ * Reads a file of events: one JSON object a line, or Jepsen's {@code history.edn}; see {@code docs/reference/consistency.md}.
+ *
+ * <p>Besides the rules of that page, these hold:
+ *
+ * <ul>
+ *   <li>A process is a whole number or a text, and {@code 0} is the same process as {@code "0"}. Numbers are compared by value.
+ *   <li>The response to {@code write}, {@code cas}, {@code add} or {@code enqueue} repeats the value or omits it. Times never decrease.
+ *   <li>{@code freshness} has a {@code mode}, and may have {@code index}, {@code lastContactNanos} and {@code knownLeader}.
+ *   <li>Sets and queues start with an array, and locks start free. In a history without keys, an initial object is the value itself.
+ *   <li>A line that is no event makes the file invalid, except a last line that is cut off. An event that does not fit, such as a response
+ *       without a request, excludes its key, and the result is then at best unknown.
+ * </ul>
+ */
 final class HistoryFile {
     private static final int MAX_SHOWN = 80;
     private static final Set<String> MODES = Set.of("default", "consistent", "stale");
