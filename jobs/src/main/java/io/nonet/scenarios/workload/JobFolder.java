@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * <p>Only Nomad knows the paths, since a job file may compute them. Its errors do not name them all: {@code fileexists}, {@code fileset}
  * and {@code try} pass over a missing file. So Nomad runs under {@code strace}, and runs again with what it looked for, until it has
  * everything. A file that it only finds or lists is empty on the machine, and does not count toward the limits.
+ *
+ * <p>On a host that forbids tracing, the whole folder counts toward the limits, except {@code runs} and hidden folders. From those, Nomad
+ * gets only the files that it reports as missing.
  */
 final class JobFolder {
     /** A system call and its path in hexadecimal, such as {@code 62 openat(AT_FDCWD, "\x61", O_RDONLY) = 3}. */

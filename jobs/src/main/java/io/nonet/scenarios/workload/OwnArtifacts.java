@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 /**
  * Serves the user's files to the tasks that download them. Each client has its own server, on its loopback address, so that no fault of
  * another node keeps a task from starting.
+ *
+ * <p>A replaced artifact keeps its name and destination, and loses its checksum. A client that is added later gets the file when the job is
+ * deployed again. The old version of a release keeps its own download.
  */
 final class OwnArtifacts {
     private static final int PORT = 8475;

@@ -34,6 +34,11 @@ import java.util.stream.Stream;
 /**
  * Creates the Vault policies that a job's tasks name, and their roles if the cluster uses workload identities.
  *
+ * <p>A policy that the user does not give allows what the templates read. If a task has no template that reads from Vault, or one that
+ * computes a path, it may also read all given secrets. In the user's policies, the accessor of Nomad's auth method is replaced. Before
+ * Nomad 1.10 each task gets a copy with its namespace, job and name filled in. From 1.10 a block with {@code policies} gets a role with
+ * those.
+ *
  * @param texts of the policies that the user gave
  * @param given the secrets that the user gave
  */

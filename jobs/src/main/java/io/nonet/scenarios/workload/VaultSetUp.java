@@ -29,7 +29,13 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/** Gives a cluster's Vault the engines and secrets that a job reads. What is there stays, such as that of other jobs. */
+/**
+ * Gives a cluster's Vault the engines and secrets that a job reads. What is there stays, such as that of other jobs.
+ *
+ * <p>A key-value engine gets version 2 if a template's path has {@code data/} or its text has {@code .Data.data}, and else version 1.
+ * Secrets that no template reads get version 2. A {@code secret} block with the provider {@code vault} counts as a template that reads its
+ * path once.
+ */
 final class VaultSetUp {
     private static final Duration SCRIPT_LIMIT = Duration.ofMinutes(2);
 

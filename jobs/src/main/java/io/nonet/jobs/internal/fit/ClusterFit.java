@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>Not thread-safe while it is being configured.
+ *
+ * <p>An affinity gets one client that meets it. {@code spread} and {@code distinct_property} get clients that differ in that property. A
+ * constraint on the host's name, address or id gets only as many matching clients as it allows, so a pinned job has nowhere to go.
  */
 public final class ClusterFit {
     /** Each has a Docker engine and three more services. */

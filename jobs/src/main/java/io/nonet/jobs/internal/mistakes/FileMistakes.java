@@ -22,7 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the mistakes in a job file that Nomad's validation accepts, but that keep the job from ever starting. */
+/**
+ * Finds the mistakes in a job file that Nomad's validation accepts, but that keep the job from ever starting.
+ *
+ * <p>These are a mistyped driver, network mode, mount type, logging driver or URL scheme, a wrong option of a driver, an unknown port label
+ * or signal, a file whose destination is a folder, a relative path in a container, and the syntax, functions and {@code env} lines of
+ * templates. For Podman, and for a Nomad that is newer than Nonet knows, only mistyped names count.
+ */
 public final class FileMistakes {
     private final JsonNode json;
     private final JobModel job;

@@ -23,7 +23,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the parts of a job that agents with the user's own configuration ({@code --like}) would refuse. It needs no cluster. */
+/**
+ * Finds the parts of a job that agents with the user's own configuration ({@code --like}) would refuse. It needs no cluster.
+ *
+ * <p>These settings of the agents decide:
+ *
+ * <ul>
+ *   <li>for placement: {@code datacenter}, {@code region}, {@code server.job_max_priority}, and {@code node_pool}, {@code node_class},
+ *       {@code meta}, {@code host_volume}, {@code host_network} and {@code reserved.reserved_ports} in {@code client};
+ *   <li>for drivers and users: {@code plugin.raw_exec.config.enabled}, and {@code driver.allowlist}, {@code driver.denylist},
+ *       {@code user.denylist} and {@code user.checked_drivers} in {@code client.options}. No driver but {@code docker}, {@code exec} and
+ *       {@code raw_exec} is checked;
+ *   <li>for mounts and privileges: the plugin's {@code volumes.enabled}, {@code allow_privileged}, {@code allow_caps},
+ *       {@code allow_runtimes} and {@code allowed_modes};
+ *   <li>for templates: {@code function_denylist} and {@code disable_file_sandbox} in {@code client.template};
+ *   <li>for Vault and Connect: {@code vault.enabled}, and Consul's files.
+ * </ul>
+ */
 public final class Refusals {
     private static final String CLIENTS = "your clients";
 

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  *
  * <p>It uses only what the tools of both GNU and BSD have. Files of values start at its working folder, and later ones win.
  *
+ * <p>Levant, nomad-pack and envsubst have no strict mode, so their commands first look for each name among the values. In a pack, the
+ * fields within a variable are not checked. envsubst gets the names that begin with a capital letter, except those of Nomad and those that
+ * the job sets itself. Terraform's console runs on an excerpt of the module, so it needs no providers and reads no state.
+ *
  * @param placeholders the names of the variables whose values are made up
  * @param lines each is a whole command
  */

@@ -34,6 +34,20 @@ import java.util.function.Predicate;
 /**
  * Replaces the image or program of each task by a dummy, the script {@code stand-in}, so that a job file can be tested without the real
  * application. It also removes the settings that only the real application needs.
+ *
+ * <p>Batch tasks, and tasks that run before or after the others, end at once. The job changes like this:
+ *
+ * <ul>
+ *   <li>The drivers {@code podman} and {@code containerd-driver} become {@code docker}. {@code java}, and a driver that Nonet lacks, become
+ *       {@code exec}.
+ *   <li>Script checks and {@code change_script} run a command that succeeds. A check gets at least 5 s for it.
+ *   <li>{@code privileged}, {@code cap_add}, {@code user}, {@code csi_plugin} and devices are removed. So are Docker's settings other than
+ *       ports, mounts, labels and the network mode.
+ *   <li>A CNI network, or a Docker network of its own, becomes the usual bridge. The {@code address} of a service becomes that of the
+ *       stand-in.
+ *   <li>A static port on several host networks stays static on one of them.
+ *   <li>Each of {@code cores} becomes 2000 MHz, and an {@code ephemeral_disk} has at most 2000 MB.
+ * </ul>
  */
 public final class StandIns {
     public static final String IMAGE = "nonet-stand-in:1";

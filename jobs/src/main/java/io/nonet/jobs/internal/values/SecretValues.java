@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Turns the values that a user gave into the texts that a {@link io.nonet.observe.Redaction} must remove: each value and its parts, in
  * every spelling. The parts are its lines, the leaves of JSON or HCL, what follows {@code name=} or {@code name:}, and a URL's password.
  *
- * <p>This is the only rule for what stays visible; {@code docs/reference/real-jobs.md} repeats it:
+ * <p>This is the only rule for what stays visible; {@code docs/job-needs.md} sums it up:
  *
  * <ul>
  *   <li>a text of under 4 characters;

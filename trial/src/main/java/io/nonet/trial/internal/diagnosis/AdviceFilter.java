@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /**
  * Withdraws the suggested changes of a job file that contradict other results of the same trial. Each disturbance is judged by itself, so
  * one may suggest a second instance before another finds that the job keeps local data.
+ *
+ * <p>A group that has data gets no second instance and no canary, a task that keeps crashing gets no quicker restart, and of two values for
+ * one setting only the larger stays.
  */
 public final class AdviceFilter {
     /** These shorten the downtime of a single instance, and are of no use beside a second. */

@@ -9,7 +9,12 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** A disturbance that deploys a version of the job in which one task group is broken on purpose. It does so for one group after the other. */
+/**
+ * A disturbance that deploys a version of the job in which one task group is broken on purpose. It does so for one group after the other.
+ *
+ * <p>A version that never starts names a program that does not exist. In one that never gets healthy, stand-ins that listen on no port
+ * replace the tasks. One that dies runs the real tasks, and its main task is killed each time that it has passed its checks for 20 s.
+ */
 record BrokenRelease(Defect defect) implements DisturbanceAction {
     @Override
     public Impact impact() {

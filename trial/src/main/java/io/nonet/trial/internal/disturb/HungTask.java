@@ -24,7 +24,12 @@ import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A disturbance that freezes the tasks behind the services of one allocation. Their processes and ports stay, so only a check can tell. */
+/**
+ * A disturbance that freezes the tasks behind the services of one allocation. Their processes and ports stay, so only a check can tell.
+ *
+ * <p>For a service in the group, it freezes all main tasks. If some services have a {@code check_restart}, it freezes only their tasks. It
+ * waits up to 45 s for the end of the {@code grace}, and as long for the restart.
+ */
 final class HungTask implements DisturbanceAction {
     /** The time allowed for a grace to end, and for a {@code check_restart} to act. What takes longer is computed. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(45);

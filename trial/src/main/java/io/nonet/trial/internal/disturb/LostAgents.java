@@ -9,7 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A disturbance that kills several agents at once, to save time. A job that is not affected by that has survived the loss of each. */
+/**
+ * A disturbance that kills several agents at once, to save time. A job that is not affected by that has survived the loss of each.
+ *
+ * <p>If anything happens to a job, the agents are lost one by one until one is to blame, then the rest together, and only these repeats
+ * count. A job that survives each loss, but not all at once, gets a warning. After a safety violation nothing is repeated, and all of them
+ * fail.
+ */
 record LostAgents(List<AgentLoss> losses) implements DisturbanceAction {
     @Override
     public Impact impact() {

@@ -22,7 +22,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A disturbance that has Nomad replace an allocation while the clients cannot reach the servers of its artifacts. */
+/**
+ * A disturbance that has Nomad replace an allocation while the clients cannot reach the servers of its artifacts.
+ *
+ * <p>The clients refuse their own connections to each artifact's host and port until a download has failed, so nothing is sent to that
+ * server. That shows nothing if the download goes through a proxy, or if a variable hides the port.
+ */
 final class LostArtifacts implements DisturbanceAction {
     /** Takes pairs of host and port. A name keeps the address that it has now, since the next answer may have another. */
     private static final String BLOCK = """

@@ -16,6 +16,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells which files of an allocation are data that must be kept. It goes by what the tasks do with them, then by their content and place,
  * and last by their names.
+ *
+ * <p>A file is data if one of these holds:
+ *
+ * <ul>
+ *   <li>A task syncs it, or it is not text and a task holds it open for writing. The other files in its data folder are then data, too.
+ *   <li>It lies in a volume that the job mounts, changes in {@code alloc/data} or in a volume that the image declares, or grows elsewhere.
+ *   <li>While the user's requests write, it is one of ten or more new files in one place, or the program writes it at its stop under a name
+ *       without a long number.
+ * </ul>
+ *
+ * <p>Logs, temporary files and caches are not data. Where Nonet cannot tell, as with a file that is only overwritten, the result has a gap.
  */
 public final class DataFiles {
     private static final Pattern OF_A_PROCESS =

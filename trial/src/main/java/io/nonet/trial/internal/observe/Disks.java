@@ -21,7 +21,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** Tracks the files that the jobs' allocations write, from their start on, so that lost data can be detected. */
+/**
+ * Tracks the files that the jobs' allocations write, from their start on, so that lost data can be detected.
+ *
+ * <p>Once a group's files have changed, one allocation is watched with {@code strace} for 3 s before a disturbance. Files are compared by
+ * their size and their first 64 KiB, and no content goes into a run. A disk that is {@code sticky} or migrates gets the file
+ * {@code .nonet-disk} in a task's {@code local}, by which it is followed. This misses:
+ *
+ * <ul>
+ *   <li>a program that syncs less often than the watch lasts;
+ *   <li>reads on a {@code noatime} mount, and usually all but the first read after a write;
+ *   <li>a stopped container that Docker removes before Nonet looks, as on a very busy host;
+ *   <li>a path of the client that the job file does not name;
+ *   <li>groups with more than twelve allocations, and files beyond 2000 in one place. These are out of scope, and never count as lost.
+ * </ul>
+ */
 public final class Disks {
     /** Instances of a group are alike, and a look at one costs a command on its client. */
     private static final int MOST_PER_GROUP = 12;

@@ -27,6 +27,15 @@ import java.util.List;
 /**
  * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It discards failures that are not the job's fault: after
  * trouble that no disturbance has caused, only the failures stand that it does not explain.
+ *
+ * <p>Safety violations, and what the job file alone decides, always stand. These are discarded:
+ *
+ * <ul>
+ *   <li>failed requests, an outage or a failed check, if the job passes once the troubled time is excluded;
+ *   <li>a wait that ran out, if the troubled time covers a quarter of it;
+ *   <li>all that follows after a task first ended, or was restarted by {@code check_restart}, in the troubled time;
+ *   <li>all that follows after Nomad has marked a client as down that Nonet had not disturbed.
+ * </ul>
  */
 final class ClusterTrouble implements Rule<JobFacts> {
     /** Half of the shortest time that requests get to succeed again. */

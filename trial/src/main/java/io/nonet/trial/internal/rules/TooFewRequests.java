@@ -12,6 +12,9 @@ import io.nonet.trial.internal.round.Phrases;
 /**
  * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: too few requests of a slow service
  * were under way to show that a stop cuts none off.
+ *
+ * <p>That is so if an instance had fewer than three in flight. A drain or an update still passes if the {@code shutdown_delay} is longer
+ * than a response takes, or if each instance was seen to finish a request after its stop signal.
  */
 final class TooFewRequests implements Rule<ServiceFacts> {
     @Override

@@ -13,7 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The part of a trial that starts the old versions of the jobs, rolls out the new ones, and goes back. */
+/**
+ * The part of a trial that starts the old versions of the jobs, rolls out the new ones, and goes back.
+ *
+ * <p>Several jobs are released in the order of their files, and those after a failed rollout are inconclusive. Only the services that both
+ * versions have get requests. If the versions check a service differently, it gets only connections, unless the user gives a request.
+ */
 record ReleaseTrial(Cluster cluster, DisturbanceQueue queue, JobsUnderLoad load) {
     /**
      * Returns the jobs, which still run.

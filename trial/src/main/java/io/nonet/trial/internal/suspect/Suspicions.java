@@ -33,6 +33,15 @@ import java.util.stream.Stream;
 /**
  * Predicts from the job file and its images alone which problems a trial will probably find. No verdict depends on them.
  *
+ * <p>It suspects:
+ *
+ * <ul>
+ *   <li>a failed start, if the port of a service reaches no container, or a port that neither the image nor the task's settings name;
+ *   <li>lost data, if the job mounts nothing at a {@code VOLUME} of the image;
+ *   <li>downtime, if a service has one instance;
+ *   <li>dropped requests, if a group with several allocations has no check, or a service has no {@code shutdown_delay}.
+ * </ul>
+ *
  * @param limits what they accept is not suspected
  * @param onlyStarts whether nothing will disturb the job, so that only its start can fail
  * @param images what the image of a task declares; empty if that is not known

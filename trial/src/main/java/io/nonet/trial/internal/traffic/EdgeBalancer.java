@@ -34,7 +34,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A real Traefik or Fabio beside the cluster, which reads the jobs' own tags. It reaches only the nodes. */
+/**
+ * A real Traefik or Fabio beside the cluster, which reads the jobs' own tags. It reaches only the nodes.
+ *
+ * <p>Traefik has a certificate, and every entry point that the tags name. A middleware that no job defines is replaced by one that does
+ * nothing. For a service with the provider {@code nomad}, that works only if its name ends in {@code @file}.
+ */
 public final class EdgeBalancer implements AutoCloseable {
     private static final int FIRST_PORT = 9000;
     private static final String FOLDER = "/etc/edge/";

@@ -22,7 +22,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 
-/** The jobs' part of Consul's service mesh: how Nonet calls their services through it, and whether their own calls get through. */
+/**
+ * The jobs' part of Consul's service mesh: how Nonet calls their services through it, and whether their own calls get through.
+ *
+ * <p>Nonet calls each sidecar and terminating gateway as the service {@code nonet-try}, for which it creates intentions. It calls each
+ * upstream and each listener of an ingress gateway from inside an allocation, under the job's own intentions.
+ */
 public final class Mesh {
     /** The service as which Nonet calls. It gets an intention for each that it calls. */
     static final String CALLER = "nonet-try";

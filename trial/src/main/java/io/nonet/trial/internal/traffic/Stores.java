@@ -35,6 +35,9 @@ import java.util.stream.Stream;
 /**
  * Finds the databases and brokers among the jobs' services, and logs in to them, so that Nonet can write test records and detect lost data.
  * It writes only to a port that a server of the trial's own jobs listens on itself.
+ *
+ * <p>If a pooler beside the server has the service's port, the writes go to the server directly, which needs a port of the group for that.
+ * The credentials come from the running task, also under the names of Bitnami's images and those that end in {@code _FILE}.
  */
 final class Stores implements AutoCloseable {
     /** A server may take connections long before it takes logins. */
