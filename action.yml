@@ -1,18 +1,18 @@
 name: Nonet
-description: Tries the Nomad jobs of nonet.yaml on real Consul and Nomad clusters. Needs a Linux runner with Docker, but no Java.
+description: Tries the Nomad jobs of nonet.yaml on real Consul and Nomad clusters. Needs a Linux runner with Docker, but no Java. Later steps find the command nonet on their PATH.
 branding:
   icon: activity
   color: green
 
 inputs:
   depth:
-    description: With "dry-run" it only reads the job files, and with "start" it only starts the jobs. By default nonet.yaml decides.
+    description: With "dry-run" it only reads the job files, and with "start" it only starts the jobs. By default nonet.yaml decides. For templates, a dry run needs --render in "arguments".
     default: ""
   jobs:
     description: With "changed", a pull request tries only the jobs that it changes, and other events try all. "all" always tries all.
     default: changed
   shard:
-    description: This runner's part of the jobs, such as 2/4.
+    description: This runner's part of the jobs, such as 2/4. Give the SARIF upload of each shard its own category, and each artifact its own name.
     default: ""
   arguments:
     description: More options for "nonet try". Quotes keep words together, and nothing is expanded.
@@ -21,10 +21,10 @@ inputs:
     description: The folder that has nonet.yaml.
     default: .
   version:
-    description: The release to install, such as v1.2.3. By default it is the one that "uses" names by its tag or commit.
+    description: The release to install, such as v1.2.3. By default it is the one that "uses" names by its tag or commit. Set it if "uses" names a branch.
     default: ""
   repository:
-    description: The address of the repository that has the release. By default it is this action's own.
+    description: The address of the repository that has the release. By default it is this action's own. Set it and "version" if "uses" names a local folder, or if another action calls this one.
     default: ""
 
 outputs:

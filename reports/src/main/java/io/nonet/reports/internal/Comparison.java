@@ -28,6 +28,10 @@ import java.util.stream.Collectors;
 /**
  * Compares two runs, such as runs of one scenario with two versions.
  *
+ * <p>Steps and checks are paired by their ids if both have one, and else by name, so a reworded step still has one row. Checks that share
+ * an id count as held only if all held, and of several numbers with one id or name the largest counts. The duration of the whole run is
+ * compared only if both runs are complete. A latency of 0 means that no request got a response, so it is not compared.
+ *
  * @param differences the numbers of either run
  */
 public record Comparison(RunReport before, RunReport after, List<Difference> differences) {

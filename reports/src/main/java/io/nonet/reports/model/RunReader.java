@@ -63,6 +63,10 @@ import org.jspecify.annotations.Nullable;
  * Reads a run file from start to end, and makes a {@link RunReport} of it.
  *
  * <p>It keeps a limited number of everything, so the size of a report is limited, too.
+ *
+ * <p>Older run files may lack the event {@code trial-diagnosed}, a trial's {@code leftOut} and {@code claims}, a step's {@code kind}, a
+ * check's {@code measurement}, {@code statesVerdict}, {@code affected} and {@code endedEarly}. Reports derive the last five from the text
+ * only where they are missing.
  */
 public final class RunReader {
     /** 2 GiB, or some 8 million observations, which are read within minutes. */

@@ -25,6 +25,17 @@ import java.util.stream.Stream;
  * only name settings and values. A new failure of a job whose file has changed is most likely due to that change, so a changed line comes
  * before all that is only guessed.
  *
+ * <p>The first of these is the finding's place, and the next ones are related locations. In a template only the last three are possible,
+ * since Nomad counts the lines of the rendered text. A missing file or variable is placed at the job's entry.
+ *
+ * <ol>
+ *   <li>The line of a problem that has a cause or a change, the line that Nomad's parser names, or that of an attribute which the advice
+ *       would change. If one of these has changed, it comes first.
+ *   <li>A changed line, and among many one that the message is about. Comments and white space do not count.
+ *   <li>The line of any other problem, or one whose attribute or value the message names.
+ *   <li>The line of the block that the message is about, or that of the job.
+ * </ol>
+ *
  * @param root of the repository
  * @param folder from which messages name the files
  * @param paths of the job's files

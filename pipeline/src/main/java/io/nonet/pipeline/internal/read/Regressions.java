@@ -38,6 +38,13 @@ import java.util.stream.Stream;
 /**
  * Compares a changed job with its version in the base revision, so that Nonet's placeholders and tolerances do not hide something that the
  * change has removed.
+ *
+ * <p>Placeholders stand in for what a job has always lacked, and for the variables, keys and secrets that it newly asks for. A newly read
+ * file may be missing if Git ignores it. A new job in HCL 1 passes if a file of the base runs Nomad with {@code -hcl1}. Without
+ * {@code --changed}, the base is {@code HEAD}.
+ *
+ * <p>The comparison may run the base's {@code render} in a copy of the base, which lacks the files that Git ignores. If that fails, it
+ * compares only the files.
  */
 public final class Regressions {
     private final Repository repository;

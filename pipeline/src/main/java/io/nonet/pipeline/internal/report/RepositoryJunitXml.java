@@ -16,6 +16,8 @@ import javax.xml.stream.XMLStreamWriter;
  *
  * <p>A case that is inconclusive has an {@code error}. One that had stand-ins, or whose findings are accepted, is {@code skipped}: it has
  * not passed, and must not fail the run.
+ *
+ * <p>The cases of a job share its time evenly, and the one with the worst problem comes first.
  */
 public final class RepositoryJunitXml {
     private RepositoryJunitXml() {}

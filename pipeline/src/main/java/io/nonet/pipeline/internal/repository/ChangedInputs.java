@@ -29,7 +29,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Tells whether a file of a job has changed, or one that it reads. Excluded files do not count. */
+/**
+ * Tells whether a file of a job has changed, or one that it reads. Excluded files do not count.
+ *
+ * <p>If a job computes the path that it reads, all files below its folder count, and others whose name or folder occurs in its texts. So
+ * do the files and folders that its settings name, also in the words of its {@code render}, {@code check} and {@code request}.
+ */
 final class ChangedInputs {
     private static final Pattern QUOTED = Pattern.compile("\"[^\"\\n]*+\"");
 

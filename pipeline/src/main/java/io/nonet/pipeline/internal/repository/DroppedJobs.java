@@ -24,6 +24,14 @@ import java.util.stream.Stream;
  *
  * <p>Only the history tells them from deleted jobs, and from files that it never had. So this goes back from the working tree, commit by
  * commit, to the one that added {@code nonet.yaml}.
+ *
+ * <p>A file drops out if it was moved or renamed, if its entry was removed or its pattern no longer matches it, if it is too damaged for
+ * a pattern to take it for a job, or if a sparse checkout or a submodule lacks it. A moved file is recognised by its job's name, and
+ * within one commit also by its file name or by half of its lines. A file that Git ignores, or that another {@code nonet.yaml} above it
+ * has, does not count.
+ *
+ * <p>A shallow clone shows only the moves in its own commits. An older move fails if it has left a pattern without files, or an entry
+ * whose name fits the file. Other moved files cannot be told from those that were never listed, and only get a warning.
  */
 public final class DroppedJobs {
     /** How many old versions are read of a file that is no job now. Most such files never were. */

@@ -17,7 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the templates of a file of values that no job reads, such as {@code prod.yml} beside the {@code dev.yml} of a command. */
+/**
+ * Finds the templates of a file of values that no job reads, such as {@code prod.yml} beside the {@code dev.yml} of a command.
+ *
+ * <p>A file of YAML, JSON or {@code .env} that has all names of a file in a {@code render} is tried if it has changed, or if it lies
+ * beside that file and the template has changed. One with only some of those names is tried if it has changed, and {@code nonet init}
+ * wrote the command.
+ */
 final class OtherEnvironments {
     /** A word of a command that ends in a path, as {@code -var-file=dev.yml} does. */
     private static final Pattern WORD = Pattern.compile("(?<!\\S)(?<option>(?:-[\\w-]++=)?)([\\w./-]++)(?![^\\s;])");

@@ -8,7 +8,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells a job file that was deleted from a mistyped path: Git has had it. */
+/**
+ * Tells a job file that was deleted from a mistyped path: Git has had it.
+ *
+ * <p>A deleted file gets a reminder, and a mistyped path fails. A shallow clone lacks that history. There, a missing file or a pattern
+ * without files fails in the change that adds it. Afterwards it gets the reminder, and only a pattern whose folder is missing still
+ * fails. Outside of Git, each of them fails.
+ */
 record RemovedFiles(Path folder) {
     boolean include(Path file) {
         return hasHad(file, file::equals);

@@ -10,7 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the other values with which Terraform deploys a job, as far as a change may affect them. Each set becomes a job. */
+/**
+ * Finds the other values with which Terraform deploys a job, as far as a change may affect them. Each set becomes a job.
+ *
+ * <p>Each further call of a template, each {@code module} block that calls its module, and {@code hcl2.vars} are tried if that module or
+ * the job has changed. The changed {@code .tfvars} of another environment go on top of {@code terraform.tfvars} and {@code *.auto.tfvars}
+ * only, and a required value that they lack becomes a placeholder.
+ */
 final class TerraformVariants {
     private final JobsFile file;
     private final ChangedInputs inputs;

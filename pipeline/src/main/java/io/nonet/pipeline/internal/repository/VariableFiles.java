@@ -15,7 +15,12 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Finds the job of a file of variables that no entry names, such as that of another environment. */
+/**
+ * Finds the job of a file of variables that no entry names, such as that of another environment.
+ *
+ * <p>Such a file ends in {@code .vars}, {@code .tfvars}, {@code .hcl}, {@code .nomad} or {@code .json}. If it has changed, it is tried
+ * with the nearest job or pack that declares its names, and with the settings and accepted findings of that entry.
+ */
 final class VariableFiles {
     private final List<JobEntry> jobs;
     private final Changes changes;

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /**
  * Finds out whether the host's AppArmor profiles keep jobs from starting. Nodes are unconfined, so a profile attaches to every program in
  * them that has its path (moby 38420). A task may be gone within milliseconds, so the jobs start once more, and are traced.
+ *
+ * <p>A profile's refusal cannot be told from that of a file's mode, so the job gets its verdict only after the profile is unloaded.
  */
 public final class AppArmorProfiles {
     private static final String DENIALS = Resources.text(AppArmorProfiles.class, "denials.pl");
