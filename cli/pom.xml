@@ -406,7 +406,7 @@
                                                 <equals arg1="${env.DIGITALOCEAN_TOKEN}" arg2="" trim="true" />
                                             </or>
                                         </condition>
-                                        <condition property="live" value="DigitalOcean: DIGITALOCEAN_TOKEN is not set, so nothing was tried on the real API. Make a token with the scopes in docs/reference/droplets.md, and export it as DIGITALOCEAN_TOKEN." else="DigitalOcean: launching a cluster on the account of DIGITALOCEAN_TOKEN, working on it, and removing it.">
+                                        <condition property="live" value="DigitalOcean: DIGITALOCEAN_TOKEN is not set, so nothing was tried on the real API. Make a token with the scopes in docs/droplets.md, and export it as DIGITALOCEAN_TOKEN." else="DigitalOcean: launching a cluster on the account of DIGITALOCEAN_TOKEN, working on it, and removing it.">
                                             <isset property="skipITs" />
                                         </condition>
                                         <echo level="warning" message="${live}" />

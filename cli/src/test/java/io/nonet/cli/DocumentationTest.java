@@ -2,26 +2,72 @@ package io.nonet.cli;
 
 import static io.nonet.cli.Manual.ROOT;
 import static io.nonet.cli.Manual.pages;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
-import io.nonet.cli.internal.test.TestingScenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Scenarios, types and pages that README and docs name must exist. */
+/** The manual stays short, and the pages, headings, types and examples that it and the product name exist. */
 class DocumentationTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+    /** A page of the manual, as a message or a comment names it. The folder {@code docs} of a URL does not match. */
+    private static final Pattern NAMED_PAGE =
+            Pattern.compile("(?<![\\w/-])(?:\\.\\./)*(docs/[\\w/-]+\\.md\\b(?:#[\\w-]+)?)");
+    /** The files of the product, from the root of the project: main code, POMs, scripts and examples. */
+    private static final Pattern PRODUCT = Pattern.compile(
+            "[^/]+/src/main/.*|([^/]+/)?pom\\.xml|action\\.yml|nonet|scenarios/[^/]+|(images|integrations|hosts|examples)/.*");
+
+    private static final Pattern CLASS = Pattern.compile("(?m)^(?:\\w+ )*class (\\w+)");
+
+    /** Generated pages and those for contributors do not count. Words are what {@code wc -w} counts. */
+    @Test
+    void theManualHasAtMost35000Words() throws IOException {
+        Pattern word = Pattern.compile("\\S+");
+        long words = 0;
+        for (Path page : pages()) {
+            if (page.equals(ROOT.resolve("README.md")) || ROOT.resolve("docs").equals(page.getParent())) {
+                words += word.matcher(Files.readString(page)).results().count();
+            }
+        }
+
+        assertThat(words).as("words in README.md and docs/*.md").isBetween(1L, 35_000L);
+    }
+
+    @Test
+    void theGlossaryHasAtMost25Entries() throws IOException {
+        assertThat(Files.readAllLines(ROOT.resolve("docs/glossary.md")))
+                .filteredOn(line -> line.startsWith("- **"))
+                .hasSizeBetween(1, 25);
+    }
+
+    @Test
+    void pagesAndHeadingsThatTheProductNamesExist() throws IOException {
+        List<Path> files = new ArrayList<>(Manual.files("", ""));
+        files.removeIf(
+                file -> !PRODUCT.matcher(ROOT.relativize(file).toString()).matches());
+        files.addAll(Manual.files(".ci", ""));
+        List<String> dead = new ArrayList<>();
+        int seen = 0;
+        for (Path file : files) {
+            // This encoding also reads files that are not text.
+            for (Matcher page = NAMED_PAGE.matcher(Files.readString(file, ISO_8859_1)); page.find(); seen++) {
+                if (!leadsSomewhere(ROOT.resolve("README.md"), page.group(1))) {
+                    dead.add(ROOT.relativize(file) + ": " + page.group(1));
+                }
+            }
+        }
+
+        assertThat(dead).isEmpty();
+        assertThat(seen).isGreaterThan(30);
+    }
 
     @Test
     void linksLeadToExistingPagesAndHeadings() throws IOException {
@@ -46,39 +92,37 @@ class DocumentationTest {
                         .toList());
     }
 
-    /** The example project runs them. */
-    @ParameterizedTest
-    @CsvSource({
-        "README.md, own-job-test, shop/LeaderTest",
-        "docs/reference/junit.md, own-job-test, shop/ElectionTest",
-        "docs/library.md, own-job-test, shop/ShopTest",
-        "docs/library.md, own-job-test, shop/DatabaseTest",
-        "docs/reference/library.md, spring-service, orders/HeartbeatTest",
-        "docs/reference/library.md, spring-service, orders/OrdersIT"
-    })
-    void wholeTestsAreThoseOfTheExampleProject(String page, String project, String test) throws IOException {
-        String source =
-                Files.readString(ROOT.resolve("examples/" + project + "/src/test/java/com/example/" + test + ".java"));
-        assertThat(Files.readString(ROOT.resolve(page))).contains(source.substring(source.indexOf("import ")));
-    }
-
+    /** The example projects run them. Two projects may have a class of the same name. */
     @Test
-    void everyScenarioIsDocumented() throws IOException {
-        List<String> missing = new ArrayList<>();
-        List<String> scenarios = Files.readAllLines(ROOT.resolve("docs/reference/scenarios.md"));
-        assertThat(TestingScenarios.summaries()).isNotEmpty();
-        TestingScenarios.summaries().forEach((name, summary) -> {
-            String row = "| `" + name + "` | " + summary + " |";
-            if (scenarios.stream().noneMatch(line -> line.contains(row))) {
-                missing.add("docs/reference/scenarios.md: " + row);
+    void wholeTestsAreThoseOfTheExamples() throws IOException {
+        List<Path> examples = Manual.files("examples", ".java");
+        int compared = 0;
+        for (Manual.Code block : Manual.code()) {
+            Matcher type = CLASS.matcher(block.text());
+            if (!block.language().equals("java") || !block.text().startsWith("import ") || !type.find()) {
+                continue;
             }
-        });
-        assertThat(missing).as("text that the documents lack").isEmpty();
+            List<String> sources = new ArrayList<>();
+            for (Path example : examples) {
+                if (example.endsWith(type.group(1) + ".java")) {
+                    String source = Files.readString(example);
+                    sources.add(source.substring(source.indexOf("import ")));
+                }
+            }
+            if (!sources.isEmpty()) {
+                assertThat(block.text())
+                        .as("%s in %s", type.group(1), block.page())
+                        .isIn(sources);
+                compared++;
+            }
+        }
+
+        assertThat(compared).as("whole tests of examples/ in the manual").isGreaterThanOrEqualTo(3);
     }
 
     @Test
     void everyKindOfRandomFaultIsDocumented() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/reference/faults.md"));
+        String page = Files.readString(ROOT.resolve("docs/faults.md"));
 
         assertThat(page.substring(page.indexOf("## Random faults")))
                 .contains(Fault.Kind.supported().stream()
@@ -89,15 +133,15 @@ class DocumentationTest {
     @Test
     void typesInTheArchitectureDocumentExist() throws IOException {
         List<String> named = Pattern.compile("`((?:[A-Z][a-z]+){2,})(?:\\.\\w+)?`")
-                .matcher(Files.readString(ROOT.resolve("docs/architecture.md")))
+                .matcher(Files.readString(ROOT.resolve("docs/internals/architecture.md")))
                 .results()
                 .map(name -> name.group(1) + ".java")
                 .distinct()
                 .toList();
-        try (Stream<Path> files =
-                Files.find(ROOT, 20, (file, attributes) -> file.toString().endsWith(".java"))) {
-            assertThat(files.map(file -> file.getFileName().toString())).containsAll(named);
-        }
+
+        assertThat(Manual.files("", ".java"))
+                .map(file -> file.getFileName().toString())
+                .containsAll(named);
         assertThat(named).hasSizeGreaterThan(30);
     }
 
@@ -111,14 +155,10 @@ class DocumentationTest {
         return Files.exists(target) && (parts.length == 1 || anchors(target).contains(parts[1]));
     }
 
-    /** The anchors that GitHub generates for headings. */
     private static List<String> anchors(Path page) throws IOException {
         return Files.readAllLines(page).stream()
                 .filter(line -> line.startsWith("#"))
-                .map(line -> line.replaceFirst("^#+ ", "")
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                        .replace(' ', '-'))
+                .map(line -> Markdown.anchor(line.replaceFirst("^#+ ", "")))
                 .toList();
     }
 
@@ -128,7 +168,7 @@ class DocumentationTest {
 
         String block = build.substring(build.indexOf("tasks.withType"));
 
-        assertThat(Files.readString(Path.of("../docs/library.md"))).contains(block);
+        assertThat(Files.readString(Path.of("../docs/junit.md"))).contains(block);
         assertThat(Path.of("../jobs/src/main/resources/io/nonet/scenarios/workload/nonet.gradle"))
                 .hasContent(block);
     }

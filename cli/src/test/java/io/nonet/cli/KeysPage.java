@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Writes {@code docs/reference/keys.md} from the JSON Schema of {@code nonet.yaml}. */
+/** Writes {@code docs/generated/keys.md} from the JSON Schema of {@code nonet.yaml}. */
 final class KeysPage {
     private static final Set<String> ABOUT_JOBS = Set.of("defaults", "jobs", "exclude");
     private static final Pattern OPTION = Pattern.compile("The option is (--[a-z-]+)");
@@ -27,21 +27,23 @@ final class KeysPage {
             "[a value from elsewhere](#a-value-from-elsewhere)");
 
     private final JsonNode schema;
+    private final CommandsPage commands;
     private final StringBuilder page = new StringBuilder("""
             # Keys of `nonet.yaml`
 
-            <!-- ReferencePagesTest generates this page from the JSON Schema. Change the schema, not this file. -->
+            <!-- GeneratedPagesTest generates this page from the JSON Schema. Change the schema, not this file. -->
 
-            `nonet init --schema` prints the same as a [JSON Schema](nonet.schema.json) for your editor. [A repository of jobs](repository.md)
-            and [layouts and topology files](topology.md) explain the file with examples. `NAME` stands for a name of your choice.
+            `nonet init --schema` prints the same as a [JSON Schema](generated/nonet.schema.json) for your editor. [A repository of jobs](reference/repository.md)
+            and [layouts and topology files](reference/topology.md) explain the file with examples. `NAME` stands for a name of your choice.
             """);
 
-    private KeysPage(JsonNode schema) {
+    private KeysPage(JsonNode schema, CommandsPage commands) {
         this.schema = schema;
+        this.commands = commands;
     }
 
-    static String of(JsonNode schema) {
-        KeysPage writer = new KeysPage(schema);
+    static String of(JsonNode schema, CommandsPage commands) {
+        KeysPage writer = new KeysPage(schema, commands);
         JsonNode defaults = schema.at("/properties/defaults");
         JsonNode job = schema.at("/properties/jobs/additionalProperties");
         writer.section("Jobs", "These keys are at the top of the file.", writer.rows(schema, "", ABOUT_JOBS::contains));
@@ -93,10 +95,11 @@ final class KeysPage {
     }
 
     /** The page of the commands explains the options, so a key that is one only links there. */
-    private static String meaning(String description) {
+    private String meaning(String description) {
         Matcher option = OPTION.matcher(description);
         return option.find()
-                ? "See [`%s`](commands.md#nonet-try).".formatted(option.group(1))
+                ? "See [`%s`](generated/commands.md#%s)."
+                        .formatted(option.group(1), commands.anchor("nonet try", option.group(1)))
                 : Markdown.cell(description);
     }
 

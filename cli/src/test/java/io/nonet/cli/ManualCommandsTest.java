@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** The command lines of the manual, of the help and of the examples parse. {@code docs/reference/commands.md} has those of the help. */
+/** The command lines of the manual, of the help and of the examples parse. {@code docs/generated/commands.md} has those of the help. */
 class ManualCommandsTest {
     /** The program where a command can begin, and its words up to a pipe, a redirection, a comment or the like. */
     private static final Pattern COMMAND_LINE = Pattern.compile("(?m)(?:^[ -]*|\\$\\(|[|&] |run: |exec )"

@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import java.util.Locale;
+
 /** Turns the plain text of help and schemas into Markdown that shows the same. */
 final class Markdown {
     private Markdown() {}
@@ -21,6 +23,13 @@ final class Markdown {
             markdown.append(isLaidOut ? line : "\n" + escaped(line)).append('\n');
         }
         return markdown + (isLaidOut ? "```\n" : "");
+    }
+
+    /** The anchor that GitHub generates for a heading. */
+    static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                .replace(' ', '-');
     }
 
     private static String escaped(String text) {

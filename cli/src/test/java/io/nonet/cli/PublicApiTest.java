@@ -89,9 +89,7 @@ class PublicApiTest {
         List<String> code = new ArrayList<>();
         Manual.code().stream()
                 .filter(block -> Set.of("java", Manual.Code.INLINE).contains(block.language()))
-                .filter(block -> !block.page()
-                        .toString()
-                        .matches("docs/(internals/.*|architecture.md)|CONTRIBUTING.md|CHANGELOG.md"))
+                .filter(block -> !block.page().toString().matches("docs/internals/.*|CONTRIBUTING.md|CHANGELOG.md"))
                 .forEach(block -> code.add(block.text()));
         for (Path example : Manual.files("examples", ".java")) {
             code.add(Files.readString(example));

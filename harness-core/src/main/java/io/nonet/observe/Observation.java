@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * Something that was observed during a run, such as a step, a fault or a new leader. {@link Timeline#record} adds the time.
  *
  * <p>The run file contains the type name of each record (kebab-case) and its component names, so they are stable; see
- * {@code docs/formats/run-file.md}. A new type or a new optional component keeps the schema version. Removing or renaming one, a new required
+ * {@code docs/internals/run-file.md}. A new type or a new optional component keeps the schema version. Removing or renaming one, a new required
  * component and a new enum constant change it. All are immutable values.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
@@ -110,7 +110,7 @@ public sealed interface Observation {
     /**
      * {@code stock-difference}: a way in which the cluster differs from a stock install. It is recorded by itself if it bears on the verdict.
      *
-     * @param id stable, such as {@code image-pull}; {@code docs/reference/differences.md} lists them
+     * @param id stable, such as {@code image-pull}; {@code docs/generated/differences.md} lists them
      */
     @JsonTypeName("stock-difference")
     record StockDifference(String id, String text) implements Observation {
@@ -772,7 +772,7 @@ public sealed interface Observation {
         /**
          * Something that was found.
          *
-         * @param id stable, such as {@code two-at-once}; {@code docs/findings.md} lists them
+         * @param id stable, such as {@code two-at-once}; {@code docs/generated/findings.md} lists them
          * @param kind {@link #FAILURE}, {@link #CAUSE} or {@link #NOTE}
          * @param duration how long it lasted, where that is known
          * @param location of the block that it is about; empty if that is not known

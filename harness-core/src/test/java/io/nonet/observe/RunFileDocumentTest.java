@@ -24,13 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that {@code docs/formats/run-file.md} describes the format that the code reads and writes. */
+/** Checks that {@code docs/internals/run-file.md} describes the format that the code reads and writes. */
 class RunFileDocumentTest {
     static String document = "";
 
     @BeforeAll
     static void readDocument() throws IOException {
-        document = Files.readString(Path.of("..", "docs", "formats", "run-file.md"));
+        document = Files.readString(Path.of("..", "docs", "internals", "run-file.md"));
     }
 
     static List<Class<?>> types() {

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 
 /**
  * The table of what differs between versions of Consul and Nomad; {@link JobSetting} has its rows about job files. Code that depends on a
- * version asks a row that has a name here. {@code docs/reference/version-differences.md} shows the table, and {@code nonet selftest} compares it with a cluster.
+ * version asks a row that has a name here. {@code docs/generated/version-differences.md} shows the table, and {@code nonet selftest} compares it with a cluster.
  *
- * <p>To add a fact, add a row here and a line to {@code VersionFactsTest}. {@code VersionsPageTest} then writes the
- * tables to copy into that page. If a cluster shows the fact in seconds, let {@code FactChecks} look for it.
+ * <p>To add a fact, add a row here and a line to {@code VersionFactsTest}. {@code GeneratedPagesTest} then writes the
+ * new page. If a cluster shows the fact in seconds, let {@code FactChecks} look for it.
  */
 public final class VersionFacts {
     private static final String BESIDE_A_FAILURE = "`try` notes that where a job meets it";

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Lists the ways in which Nonet's test clusters differ from a stock install, which has HashiCorp's packages and defaults on separate
- * machines. The reports and {@code docs/reference/differences.md} follow from this table, and {@code StockAgentsIT} compares it with the
+ * machines. The reports and {@code docs/generated/differences.md} follow from this table, and {@code StockAgentsIT} compares it with the
  * agents.
  */
 public enum KnownDifference {

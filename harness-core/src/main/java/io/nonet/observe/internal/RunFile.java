@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Writes the observations of a run to its file {@code run.json}, one JSON object per line. {@code docs/formats/run-file.md} describes the format;
+ * Writes the observations of a run to its file {@code run.json}, one JSON object per line. {@code docs/internals/run-file.md} describes the format;
  * {@link RunFileReader} reads it. Thread-safe.
  *
  * <p>When {@link #seen} returns, the line has been passed to the operating system. So if the harness is killed, only the last line can

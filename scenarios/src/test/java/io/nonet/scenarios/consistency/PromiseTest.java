@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PromiseTest {
     /** Tests run in the module's folder. */
-    private static final Path DOCUMENT = Path.of("../docs/reference/consistency.md");
+    private static final Path DOCUMENT = Path.of("../docs/consistency.md");
 
     @Test
     void theDocumentationHasAllPromisesAndQuotes() throws IOException {

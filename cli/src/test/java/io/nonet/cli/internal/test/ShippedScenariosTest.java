@@ -72,15 +72,16 @@ class ShippedScenariosTest {
 
     @Test
     void kubernetesGuideNamesExistingScenarios() throws IOException {
-        List<String> shownBy = Files.readAllLines(Path.of("../docs/reference/from-kubernetes.md")).stream()
-                .filter(line -> line.startsWith("| "))
-                .skip(1)
+        List<String> shownBy = Files.readAllLines(Path.of("../docs/disturbances.md")).stream()
+                .dropWhile(line -> !line.startsWith("| Kubernetes |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .skip(2)
                 .map(row -> row.split("\\|")[4])
                 .flatMap(cell -> Pattern.compile("`([^`]+)`").matcher(cell).results())
                 .map(name -> name.group(1))
                 .toList();
 
-        assertThat(shownBy).hasSizeGreaterThan(20);
+        assertThat(shownBy).hasSizeGreaterThan(10);
         assertThat(shipped.names()).containsAll(shownBy);
     }
 

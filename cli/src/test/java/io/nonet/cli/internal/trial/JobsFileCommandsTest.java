@@ -14,7 +14,6 @@ import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.JobsSchema;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -114,14 +113,6 @@ class JobsFileCommandsTest {
                 .said()
                 .replaceFirst("(?s).*one of the keys (.*?), found.*", "$1")
                 .split(", ", -1));
-    }
-
-    @Test
-    void theManualHasTheSchema() throws IOException {
-        assertThat(repository.run("init", "--schema")).isEqualTo(ExitCode.OK);
-        assertThat(Files.readString(Path.of("../docs/reference/nonet.schema.json")))
-                .as("renew it with ./nonet init --schema > docs/reference/nonet.schema.json")
-                .isEqualTo(repository.terminal.printed());
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * A problem that {@code nonet try} has found with one job of a repository. It fails the job, unless {@code nonet.yaml} accepts it.
  *
- * @param id stable, such as {@code outage}; {@code docs/findings.md} lists them
+ * @param id stable, such as {@code outage}; {@code docs/generated/findings.md} lists them
  * @param step a disturbance, {@link JobReport#START} or {@link JobReport#DRY_RUN}
  * @param excerpt the words by which an entry of {@code accept} tells it from others with its id; may be empty
  * @param places at least one, the likeliest first

@@ -61,7 +61,7 @@ class SummaryJsonTest {
 
     @Test
     void eachFieldIsDocumented() throws IOException {
-        String document = Files.readString(Path.of("..", "docs", "formats", "summary.md"));
+        String document = Files.readString(Path.of("..", "docs", "formats.md"));
         new ObjectMapper().readTree(resource()).get("properties").fieldNames().forEachRemaining(field -> assertThat(
                         document)
                 .contains("| `" + field + "`"));

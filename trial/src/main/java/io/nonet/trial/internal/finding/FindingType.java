@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All that a trial can find. The terminal, the page, JSON, SARIF, the key {@code accept} and {@code docs/findings.md} follow from this
+ * All that a trial can find. The terminal, the page, JSON, SARIF, the key {@code accept} and {@code docs/generated/findings.md} follow from this
  * table. A name is released as its id, so it cannot change.
  */
 public enum FindingType {
@@ -723,7 +723,7 @@ public enum FindingType {
     OTHER_VERSION(
             Gravity.SCOPE,
             Accept.NO,
-            "The job has met something that [other versions of Nomad](reference/version-differences.md) do differently.",
+            "The job has met something that [other versions of Nomad](generated/version-differences.md) do differently.",
             "Try it with your own version, by `--nomad`."),
     DUPLICATE_NAME(
             Gravity.SCOPE,
@@ -1014,7 +1014,7 @@ public enum FindingType {
 
     /** Where the manual explains it. */
     public String page() {
-        return "docs/findings.md#" + id();
+        return "docs/generated/findings.md#" + id();
     }
 
     /** The open question that a repository's result has for it, which uses fewer ids; empty if it is none. */

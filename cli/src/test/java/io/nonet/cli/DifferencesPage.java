@@ -1,28 +1,22 @@
 package io.nonet.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.KnownDifference.When;
 import io.nonet.topology.Agent;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/differences.md} follows from the table of differences. */
-class DifferencesPageTest {
+/** Writes {@code docs/generated/differences.md} from the table of differences. */
+final class DifferencesPage {
     private static final String PAGE = """
             # Where Nonet differs from a stock install
 
-            <!-- DifferencesPageTest generates this page from KnownDifference. Change that table, not this file. -->
+            <!-- GeneratedPagesTest generates this page from KnownDifference. Change that table, not this file. -->
 
             A stock install has the vendor's packages and defaults, on machines of its own. Nonet's default cluster trades some of that for speed
-            and convenience. To test with your own settings, use [`--like`](production.md).
+            and convenience. To test with your own settings, use [`--like`](reference/production.md).
 
             The report of each run lists the differences of its cluster. A result names one only where it bears on the verdict, in a line that begins
             with `Differs:`. The summary of a repository's jobs has these under "Out of scope".
@@ -47,13 +41,14 @@ class DifferencesPageTest {
             ## On Docker
             %s
             ## On DigitalOcean
-            [Droplets](droplets.md) have none of Docker's differences. Their reports list what Nonet does not support there:
+            [Droplets](reference/droplets.md) have none of Docker's differences. Their reports list what Nonet does not support there:
 
             %s""";
 
-    @Test
-    void thePageIsThatOfTheTable() throws IOException {
-        String page = PAGE.formatted(
+    private DifferencesPage() {}
+
+    static String text() {
+        return PAGE.formatted(
                 table(When.BY_DEFAULT),
                 table(When.WITH_LIKE),
                 table(When.ALWAYS),
@@ -62,11 +57,6 @@ class DifferencesPageTest {
                         .filter(feature -> feature != Capability.UPGRADES)
                         .map(feature -> "- " + feature.words() + "\n")
                         .collect(joining()));
-        Path made = Files.writeString(Path.of("target/differences.md"), page);
-
-        assertThat(Path.of("../docs/reference/differences.md"))
-                .as("the page is outdated; run: cp cli/target/differences.md docs/reference/")
-                .hasSameTextualContentAs(made, UTF_8);
     }
 
     private static String table(When when) {

@@ -1,28 +1,21 @@
 package io.nonet.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.finding.FindingType.Gravity;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
-/** {@code docs/findings.md} follows from the table of findings. */
-class FindingsPageTest {
+/** Writes {@code docs/generated/findings.md} from the table of findings. */
+final class FindingsPage {
     private static final String INTRODUCTION = """
             # Findings, and what to do about them
 
-            <!-- FindingsPageTest generates this page from FindingType. Change that table, not this file. -->
+            <!-- GeneratedPagesTest generates this page from FindingType. Change that table, not this file. -->
 
-            A finding is one thing that `nonet try` saw. Each has an id, which `--json` prints. [The reference](reference/keys.md#an-accepted-finding) lists those that you can accept.
+            A finding is one thing that `nonet try` saw. Each has an id, which `--json` prints. [The keys of `nonet.yaml`](generated/keys.md#an-accepted-finding) list those that you can accept.
 
             | kind | what it means for the result |
             |---|---|
@@ -40,8 +33,9 @@ class FindingsPageTest {
             shows it, but it no longer fails the run. The other kinds need no such entry.
             """;
 
-    @Test
-    void thePageIsThatOfTheTable() throws IOException {
+    private FindingsPage() {}
+
+    static String text() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         Map<String, List<FindingType>> sections = Stream.of(FindingType.values())
                 .collect(Collectors.groupingBy(
@@ -51,11 +45,7 @@ class FindingsPageTest {
             types.forEach(type -> page.append(
                     "\n### `%s`\n%s\n\n%s%s\n".formatted(type.id(), type.meaning(), type.remedy(), acceptance(type))));
         });
-        Path made = Files.writeString(Path.of("target/findings.md"), page);
-
-        assertThat(Path.of("../docs/findings.md"))
-                .as("the page is outdated; run: cp cli/target/findings.md docs/")
-                .hasSameTextualContentAs(made, UTF_8);
+        return page.toString();
     }
 
     private static String heading(Gravity gravity) {
