@@ -16,7 +16,7 @@ final class DifferencesPage {
             <!-- GeneratedPagesTest generates this page from KnownDifference. Change that table, not this file. -->
 
             A stock install has the vendor's packages and defaults, on machines of its own. Nonet's default cluster trades some of that for speed
-            and convenience. To test with your own settings, use [`--like`](reference/production.md).
+            and convenience. To test with your own settings, use [`--like`](production.md).
 
             The report of each run lists the differences of its cluster. A result names one only where it bears on the verdict, in a line that begins
             with `Differs:`. The summary of a repository's jobs has these under "Out of scope".
@@ -41,7 +41,7 @@ final class DifferencesPage {
             ## On Docker
             %s
             ## On DigitalOcean
-            [Droplets](reference/droplets.md) have none of Docker's differences. Their reports list what Nonet does not support there:
+            [Droplets](droplets.md) have none of Docker's differences. Their reports list what Nonet does not support there:
 
             %s""";
 

@@ -27,9 +27,9 @@ final class FindingsPage {
 
             The JSON of a trial gives the last three the kind `note`.
 
-            Where Nonet knows the lines to change, the result has them. [`--fix`](reference/fix.md) tries those lines for you.
+            Where Nonet knows the lines to change, the result has them. [`--fix`](try.md#let-nonet-fix-the-job-file) tries those lines for you.
 
-            If you can live with a failure or a gap, or will fix it later, [accept it](reference/repository.md#accept-a-finding) in `nonet.yaml` and give the reason. Nonet still
+            If you can live with a failure or a gap, or will fix it later, [accept it](ci.md#accept-a-finding) in `nonet.yaml` and give the reason. Nonet still
             shows it, but it no longer fails the run. The other kinds need no such entry.
             """;
 

@@ -33,8 +33,8 @@ final class KeysPage {
 
             <!-- GeneratedPagesTest generates this page from the JSON Schema. Change the schema, not this file. -->
 
-            `nonet init --schema` prints the same as a [JSON Schema](generated/nonet.schema.json) for your editor. [A repository of jobs](reference/repository.md)
-            and [layouts and topology files](reference/topology.md) explain the file with examples. `NAME` stands for a name of your choice.
+            `nonet init --schema` prints the same as a [JSON Schema](generated/nonet.schema.json) for your editor. [A repository of jobs](ci.md)
+            and [layouts and topology files](clusters.md) explain the file with examples. `NAME` stands for a name of your choice.
             """);
 
     private KeysPage(JsonNode schema, CommandsPage commands) {

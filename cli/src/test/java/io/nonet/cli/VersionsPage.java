@@ -20,7 +20,7 @@ final class VersionsPage {
             <!-- GeneratedPagesTest generates this page from VersionFacts, JobSetting and VersionsPage. Change those, not this file. -->
 
             Look up which versions of Consul and Nomad are tested, what a version does differently, and which version a setting in a job file needs.
-            [Choose a version](reference/versions.md) with `--consul` and `--nomad`. To compare these tables with a real cluster, run:
+            [Choose a version](clusters.md#versions) with `--consul` and `--nomad`. To compare these tables with a real cluster, run:
 
             ```sh
             ./nonet selftest --consul 1.22.7 --nomad 2.0.4
@@ -49,7 +49,7 @@ final class VersionsPage {
             |---|---|---|---|
             %s
             ## Job files
-            On the default version, Nonet [leaves newer settings out](reference/versions.md#job-files-for-a-newer-nomad), unless the table says otherwise.
+            On the default version, Nonet [leaves newer settings out](clusters.md#job-files-for-a-newer-nomad), unless the table says otherwise.
             If a job file needs another Nomad, Nonet names the setting, the version that it needs, and what to give to `--nomad`. A job in JSON gets a
             warning instead, because Nomad silently drops its unknown fields.
 

@@ -149,7 +149,7 @@ record RunSettings(
     Optional<String> gradleWarning() {
         return isGradle() && !properties.containsKey(GRADLE_TASK)
                 ? Optional.of(
-                        "This Gradle build lacks the block in Nonet's docs/library.md. Without it, Gradle skips the tests after a change of a job file, and does not pass -Dnonet.… on to them.")
+                        "This Gradle build lacks the block in Nonet's docs/junit.md. Without it, Gradle skips the tests after a change of a job file, and does not pass -Dnonet.… on to them.")
                 : Optional.empty();
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 public enum ReportFormat {
     /** A web page in a single file. */
     HTML,
-    /** JSON; see {@code docs/formats/summary.md}. */
+    /** JSON; see {@code docs/formats.md}. */
     JSON,
     /** Markdown, for the summary of a CI job. */
     MD,

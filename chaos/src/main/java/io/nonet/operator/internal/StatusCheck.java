@@ -247,7 +247,7 @@ public final class StatusCheck {
         return votes.values().stream()
                 .flatMap(own -> own.lostQuorum().stream())
                 .map(loss -> loss + " Bring the voters back with ./nonet heal" + nameOption
-                        + ", or see \"A lost quorum\" in docs/reference/operations.md.")
+                        + ", or see \"A lost quorum\" in docs/operations.md.")
                 .toList();
     }
 

@@ -266,7 +266,7 @@ public final class Operations {
                 hasFaults
                         ? "Heal the cluster first: nonet heal --wait --name " + cluster.name() + "."
                         : "Name fewer servers at once, or first heal, replace or remove those that are down. For a lost"
-                                + " quorum see docs/reference/operations.md."));
+                                + " quorum see docs/operations.md."));
     }
 
     /** Throws, or only warns if the operation is forced. */

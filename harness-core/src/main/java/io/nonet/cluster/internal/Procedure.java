@@ -197,7 +197,7 @@ public record Procedure(Cluster cluster) {
         return findLeader(system)
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         system.agent().title() + " has no leader in cluster " + cluster.name() + ".",
-                        "Heal the cluster, or recover its quorum: docs/reference/operations.md says how."));
+                        "Heal the cluster, or recover its quorum: docs/operations.md says how."));
     }
 
     /** Empty if no server leads within an election's time; at once if the active faults leave no quorum. */

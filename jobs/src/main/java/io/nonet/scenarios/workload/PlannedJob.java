@@ -185,7 +185,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
                     String statement =
                             ("task %s has %s_mode, which clients of Nomad %s must allow\n  What to do: give them"
                                             + " the block plugin \"docker\" of your own clients, with allowed_modes { %2$s = [\"%s\"] };"
-                                            + " docs/reference/topology.md says how")
+                                            + " docs/clusters.md says how")
                                     .formatted(
                                             task.name(), mode.getKey(), Placement.scheduler(topology), mode.getValue());
                     throw new JobFileException(

@@ -96,11 +96,12 @@ final class TemplateSigns {
                 .map(String::strip)
                 .filter(text -> text.matches("\\$\\{[a-z]\\w*}"))
                 .findFirst()
-                .map(gap -> "The text " + gap + " looks like a gap of " + TemplateLanguage.TERRAFORM.words()
-                        + ", and stays as it is. Render the file first, as docs/reference/templates.md shows.")
+                .map(
+                        gap -> "The text " + gap + " looks like a gap of " + TemplateLanguage.TERRAFORM.words()
+                                + ", and stays as it is. Render the file first, as docs/job-needs.md#job-files-that-are-templates shows.")
                 .or(() -> Optional.of("The text {% include %} looks like a part of "
                                 + TemplateLanguage.JINJA.words()
-                                + ". Render the file first, as docs/reference/templates.md shows.")
+                                + ". Render the file first, as docs/job-needs.md#job-files-that-are-templates shows.")
                         .filter(any -> job.templates().stream()
                                 .anyMatch(template ->
                                         template.content().get().text().contains("{% include "))));

@@ -36,7 +36,7 @@ import java.util.function.Function;
  * result.requireSurvived();
  * }</pre>
  *
- * <p>Each method but {@code run}, {@code rehearse} and {@code fix} changes this trial and returns it. Not thread-safe. {@code docs/reference/verdict.md} says what a verdict means.
+ * <p>Each method but {@code run}, {@code rehearse} and {@code fix} changes this trial and returns it. Not thread-safe. {@code docs/verdicts.md} says what a verdict means.
  */
 public final class Trial {
 
@@ -123,7 +123,7 @@ public final class Trial {
      * Writes numbered records to an HTTP service by its own API, and reads them back from each instance after each disturbance.
      *
      * @param requests one that writes record {@code {n}} and one that reads it, such as
-     *     {@code files PUT /files/{n} hello -> GET /files/{n}}; {@code docs/reference/data.md} has the other forms
+     *     {@code files PUT /files/{n} hello -> GET /files/{n}}; {@code docs/verdicts.md#a-single-instance} has the other forms
      * @throws JobFileException if the text has another form
      */
     public Trial records(String requests) {

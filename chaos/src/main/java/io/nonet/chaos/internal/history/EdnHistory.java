@@ -22,7 +22,7 @@ import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
 /**
- * Converts Jepsen's {@code history.edn} to lines of JSON with the same events; see {@code docs/reference/consistency.md}.
+ * Converts Jepsen's {@code history.edn} to lines of JSON with the same events; see {@code docs/consistency.md}.
  *
  * <p>Such a file has a map for each event, either one after the other or in one vector. Keywords become strings; sets and lists
  * become arrays. The parser gets the text line by line from this object.

@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads a file of events: one JSON object a line, or Jepsen's {@code history.edn}; see {@code docs/reference/consistency.md}.
+ * Reads a file of events: one JSON object a line, or Jepsen's {@code history.edn}; see {@code docs/consistency.md}.
  *
  * <p>Besides the rules of that page, these hold:
  *

@@ -68,7 +68,7 @@ public enum Workload {
     }
 
     /**
-     * Judges a history of this workload by the guarantees of Consul and Nomad; {@code docs/reference/consistency.md} lists their sources.
+     * Judges a history of this workload by the guarantees of Consul and Nomad; {@code docs/consistency.md} lists their sources.
      *
      * @param history of one run of this workload only
      * @param prefix the prefix of its keys

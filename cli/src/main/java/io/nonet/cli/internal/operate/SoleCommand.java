@@ -35,7 +35,7 @@ abstract class SoleCommand extends OperatorCommand {
             if (e.problems().stream().anyMatch(problem -> problem.contains(" has no leader"))) {
                 terminal.say(
                         "nonet: if healing does not help: servers that have lost their quorum, or all their addresses at once, need a peers.json:"
-                                + " see \"A lost quorum\" in docs/reference/operations.md");
+                                + " see \"A lost quorum\" in docs/operations.md");
             }
             throw e;
         }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Reads a history of operations and checks whether everything in it is possible if the"
                     + " promised consistency holds. If not, it shows the smallest part that is impossible. A"
-                    + " history is a file with one JSON object per line (docs/reference/consistency.md), the file or folder of a"
+                    + " history is a file with one JSON object per line (docs/consistency.md), the file or folder of a"
                     + " run, or latest.",
             "Exit codes: 0 consistent, 1 violation, 2 undecided (out of time or memory, or parts could"
                     + " not be checked), 64 not a history."

@@ -40,7 +40,7 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Creates a page that shows what happened in a run, and prints its path. The page is a single"
                     + " file that opens without a server or a network. Other formats are printed instead;"
-                    + " docs/formats/summary.md describes the JSON.",
+                    + " docs/formats.md describes the JSON.",
             "The formats sh and java write what you did to a cluster of nonet up as a shell script or a JUnit test, which replays it on a new cluster.",
             "A run that was killed has a report too, marked as incomplete."
         },

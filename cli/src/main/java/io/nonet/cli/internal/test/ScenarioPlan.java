@@ -165,7 +165,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
         return new EnvironmentUnusableException(
                 "Scenario " + scenario.name() + " does not fit " + choice + ": it needs " + String.join(", and ", lacks)
                         + ".",
-                "Run it without that; docs/reference/scenarios.md lists the scenarios for each layout.");
+                "Run it without that; docs/scenarios.md lists the scenarios for each layout.");
     }
 
     /** The chosen nodes, with the ACLs and the mesh that the scenario asks for, and its versions where the user has chosen none. */

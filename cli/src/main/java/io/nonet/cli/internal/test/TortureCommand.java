@@ -62,7 +62,7 @@ import picocli.CommandLine.Option;
                     + " seed.",
             "With --workload several callers, each on its own agent, use the cluster during the faults."
                     + " What they saw is checked against the guarantees of Consul and Nomad; see"
-                    + " docs/reference/consistency.md.",
+                    + " docs/consistency.md.",
             "With an option that describes a cluster, such as --config, --layout or --nomad, it launches a cluster as nonet up does, and removes it afterwards.",
             "Exit codes: 0 if every fault took effect and was healed, the cluster became ready, callers saw no"
                     + " violation and the check succeeded; 2 if inconclusive: a fault had no effect or could not be"

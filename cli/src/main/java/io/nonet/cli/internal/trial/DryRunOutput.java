@@ -73,7 +73,7 @@ final class DryRunOutput {
                 + " can run. Nothing was tried.";
     }
 
-    /** {@code docs/formats/try-result.md} lists the fields. */
+    /** {@code docs/formats.md} lists the fields. */
     static ObjectNode json(List<DryRun> runs) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("tried", false);
         ArrayNode jobs = json.putArray("jobs");

@@ -126,7 +126,7 @@ record FixOutput(
         return before.onlyStarts() ? "started" : "survived";
     }
 
-    /** The fields of the object {@code fix} that tell of the changes; {@code docs/formats/try-result.md} lists them. */
+    /** The fields of the object {@code fix} that tell of the changes; {@code docs/formats.md} lists them. */
     ObjectNode json(String job) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ArrayNode changes = json.putArray("changes");

@@ -83,7 +83,7 @@ public final class InitCommand extends CliCommand {
         TopologyChoice.defaultFiles(folder).stream().findFirst().ifPresent(existing -> {
             throw new WrongFileException(
                     existing.getFileName() + " exists, and nonet init replaces no file."
-                            + "\n  What to do: add jobs to it, as docs/reference/repository.md shows. Or rename it, run this again, and copy its keys into the new one.");
+                            + "\n  What to do: add jobs to it, as docs/ci.md shows. Or rename it, run this again, and copy its keys into the new one.");
         });
         Map<Key, String> versions = versions();
         FoundFiles found = FoundFiles.search(folder, given.isEmpty() ? List.of(folder) : given);

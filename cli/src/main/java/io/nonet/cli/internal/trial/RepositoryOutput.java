@@ -199,7 +199,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                 .map(entry -> job.name() + ": " + entry.getValue() + ". Reason: " + entry.getKey());
     }
 
-    /** {@code docs/formats/repository-result.md} lists the fields. */
+    /** {@code docs/formats.md} lists the fields. */
     ObjectNode json(Optional<Path> page) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()

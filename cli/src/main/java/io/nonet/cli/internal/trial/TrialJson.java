@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The result of a trial as JSON. {@code docs/formats/try-result.md} lists its fields. */
+/** The result of a trial as JSON. {@code docs/formats.md} lists its fields. */
 final class TrialJson {
     private TrialJson() {}
 

@@ -18,7 +18,7 @@ public final class TrialKeys {
     public static final Key AGAINST = Key.joined(
                     "against",
                     "LIST",
-                    "Disturbances, separated by commas, or all; docs/reference/disturbances.md lists them. none only starts the jobs. basic is the seven that every job must expect."
+                    "Disturbances, separated by commas, or all; docs/disturbances.md lists them. none only starts the jobs. basic is the seven that every job must expect."
                             + " Default: basic, and those that the job files call for.")
             .among(Stream.concat(
                             Stream.of("all", "none", "basic"),

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes problems, findings and advice as JSON. {@code docs/formats/try-result.md} lists the fields. */
+/** Writes problems, findings and advice as JSON. {@code docs/formats.md} lists the fields. */
 public final class DiagnosisJson {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

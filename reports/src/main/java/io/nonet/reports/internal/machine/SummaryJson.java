@@ -20,7 +20,7 @@ import io.nonet.reports.model.RunReport.StepTime;
 import io.nonet.reports.model.TypedCommand;
 import java.util.List;
 
-/** Writes runs as JSON; see {@code docs/formats/summary.md} and the schema {@code summary.schema.json}. */
+/** Writes runs as JSON; see {@code docs/formats.md} and the schema {@code summary.schema.json}. */
 public final class SummaryJson {
     /** The field {@code schema} of the summary of one run. */
     public static final String SCHEMA = "nonet-summary/1";

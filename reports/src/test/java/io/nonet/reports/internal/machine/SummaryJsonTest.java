@@ -61,10 +61,12 @@ class SummaryJsonTest {
 
     @Test
     void eachFieldIsDocumented() throws IOException {
-        String document = Files.readString(Path.of("..", "docs", "formats.md"));
-        new ObjectMapper().readTree(resource()).get("properties").fieldNames().forEachRemaining(field -> assertThat(
-                        document)
-                .contains("| `" + field + "`"));
+        assertThat(new ObjectMapper().readTree(resource()).get("properties").properties())
+                .isNotEmpty()
+                .allSatisfy(
+                        field -> assertThat(field.getValue().path("description").asText())
+                                .as(field.getKey())
+                                .isNotBlank());
     }
 
     @Test

@@ -31,7 +31,7 @@ public enum FindingType {
             "No request got a good answer for more than 5 s, or for more than your `--max-outage`. For a service"
                     + " that gets no requests, it means that no instance was healthy.",
             "Run at least two instances, `spread` them over the clients, and replace one at a time. If the job"
-                    + " must have [a single instance](reference/data.md), the note `downtime` tells which timers made up the"
+                    + " must have [a single instance](verdicts.md#a-single-instance), the note `downtime` tells which timers made up the"
                     + " outage. Shorten those, and say with `--max-outage` how much you accept."),
     CHECK_FAILED(
             Gravity.TEMPORARY,
@@ -133,11 +133,11 @@ public enum FindingType {
                     + " and no replacement can start until they are back.",
             "No line of the job file helps. Let the clients retry for ever, with `consul_retry { attempts = 0 }`, `nomad_retry { attempts = 0 }`"
                     + " or `vault_retry { attempts = 0 }` in the block `client { template { \u2026 } }` of [their"
-                    + " configuration](reference/topology.md#your-own-agent-configuration)."),
+                    + " configuration](clusters.md#your-own-agent-configuration)."),
     CHANGED_PORT(
             Gravity.LASTING,
             Accept.YES,
-            "With [`--from`](reference/releases.md), the new version lacks a static port of the old one. Callers that know"
+            "With [`--from`](try.md#test-a-deployment-and-its-rollback), the new version lacks a static port of the old one. Callers that know"
                     + " the number lose the service.",
             "Keep both ports until they have moved."),
     REMOVED_SERVICE(
@@ -148,7 +148,7 @@ public enum FindingType {
     BAD_RELEASE_ACCEPTED(
             Gravity.LASTING,
             Accept.YES,
-            "Nomad took a [broken version](reference/releases.md) for a good one, and rolled it out to every instance.",
+            "Nomad took a [broken version](try.md#test-a-deployment-and-its-rollback) for a good one, and rolled it out to every instance.",
             "Give the service a `check`, and use `health_check = \"checks\"` in `update`. If the version died after"
                     + " a while, raise `min_healthy_time`. Before Nomad 1.11, system jobs have no deployments, so no"
                     + " line of their file helps."),
@@ -167,9 +167,9 @@ public enum FindingType {
     CANNOT_RUN(
             Gravity.LASTING,
             Accept.YES,
-            "The job cannot run as it is described. For example, its file is invalid, a variable has no value, or [your own agents would refuse it](reference/real-jobs.md#on-your-own-clients).",
+            "The job cannot run as it is described. For example, its file is invalid, a variable has no value, or [your own agents would refuse it](job-needs.md#on-your-own-clients).",
             "`nonet try --dry-run` shows the same within seconds. Give the job what it lacks, or let"
-                    + " [stand-ins](reference/real-jobs.md) make it up."),
+                    + " [stand-ins](job-needs.md) make it up."),
     RENDER_FAILED(
             Gravity.LASTING,
             Accept.YES,
@@ -180,13 +180,13 @@ public enum FindingType {
             Gravity.LASTING,
             Accept.YES,
             "Since your change the job lacks something, such as a file, a value or a port. Nonet could run it all the same, and your cluster may not.",
-            "Correct the name, or give the job what it lacks. See [what is not made up](reference/repository.md#what-is-not-made-up)."),
+            "Correct the name, or give the job what it lacks. See [what is not made up](ci.md#regressions)."),
     NOT_STARTED(
             Gravity.LASTING,
             Accept.YES,
             "The job did not become healthy, before anything was disturbed. The text tells why, such as a task's"
                     + " exit code and last output, or the reason why Nomad could not place it."
-                    + " [Verdicts](reference/verdict.md#a-start-that-cannot-succeed) says how long Nonet waits. It may also be"
+                    + " [Verdicts](verdicts.md#a-job-that-does-not-start) says how long Nonet waits. It may also be"
                     + " that a setting, such as `cache` or `from`, does not fit the job.",
             "Try the job alone with `--against none`. If it starts only with `--stand-ins`, the application lacks"
                     + " something, such as a key or a secret."),
@@ -249,13 +249,13 @@ public enum FindingType {
             Gravity.DOUBT,
             Accept.NO,
             "The job failed while your host was too busy, or while a node failed that Nonet had not disturbed,"
-                    + " and [that can explain the failure](reference/verdict.md#a-busy-host).",
+                    + " and [that can explain the failure](verdicts.md#a-busy-host).",
             "Try again with less running, or with `--parallel 1`."),
     IMAGE_PULL(
             Gravity.DOUBT,
             Accept.NO,
             "The job failed while a client had to pull an image, so the registry may be to blame.",
-            "Write the image's name into the job file, so that Nonet can [hand it to the clients](reference/real-jobs.md#images)"
+            "Write the image's name into the job file, so that Nonet can [hand it to the clients](job-needs.md#images)"
                     + " beforehand."),
     CONTROL_FAILED(
             Gravity.DOUBT,
@@ -267,7 +267,7 @@ public enum FindingType {
             Gravity.DOUBT,
             Accept.NO,
             "The job has changed, but the run has not checked it: it was not rendered, an accepted finding ended it early, or its file has dropped out of `nonet.yaml`.",
-            "Add `--render` to a dry run, fix what was accepted, or [list the file again](reference/repository.md#a-job-that-has-dropped-out). Or [exclude](reference/repository.md#exclude-files) the file, with a reason."),
+            "Add `--render` to a dry run, fix what was accepted, or [list the file again](ci.md#moved-and-deleted-jobs). Or [exclude](ci.md#exclude-files) the file, with a reason."),
     UNSUPPORTED(
             Gravity.DOUBT,
             Accept.YES,
@@ -381,7 +381,7 @@ public enum FindingType {
             Gravity.GAP,
             Accept.YES,
             "The file is a template, and Nonet has not seen the job that it stands for.",
-            "Give it a [render command](reference/templates.md), and add `--render` to a dry run."),
+            "Give it a [render command](job-needs.md#job-files-that-are-templates), and add `--render` to a dry run."),
     NOT_REHEARSED(
             Gravity.GAP,
             Accept.YES,
@@ -561,7 +561,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "The clients give a template only so many retries when Consul, Nomad or Vault does not answer.",
-            "The job file has no setting for this. Set `attempts = 0` for these retries in [the configuration of the clients](reference/topology.md#your-own-agent-configuration)."),
+            "The job file has no setting for this. Set `attempts = 0` for these retries in [the configuration of the clients](clusters.md#your-own-agent-configuration)."),
     ONLY_INSTANCE(
             Gravity.CAUSE,
             Accept.NO,
@@ -831,7 +831,7 @@ public enum FindingType {
             Gravity.DETAIL,
             Accept.NO,
             "Requests or checks failed only because a single instance was down.",
-            "If recovery is all that the job needs, say so with [`--recovery`](reference/data.md#recovery-as-the-goal)."),
+            "If recovery is all that the job needs, say so with [`--recovery`](verdicts.md#a-single-instance)."),
     NO_SECOND_INSTANCE(
             Gravity.DETAIL,
             Accept.NO,
@@ -861,7 +861,7 @@ public enum FindingType {
     STAND_INS(
             Gravity.DETAIL,
             Accept.NO,
-            "[Stand-ins](reference/real-jobs.md#stand-ins) ran in place of the tasks, so the result is about the job file alone.",
+            "[Stand-ins](job-needs.md#stand-ins) ran in place of the tasks, so the result is about the job file alone.",
             "Run the job's own programs where you can."),
     UNUSED_ACCEPT(
             Gravity.WARNING,
