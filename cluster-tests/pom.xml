@@ -115,7 +115,7 @@
                                     <jvmarg value="-XX:TieredStopAtLevel=1" />
                                     <arg value="doctor" />
                                 </java>
-                                <fail message="This computer cannot run a cluster:${line.separator}${findings}${line.separator}${withoutDocker}">
+                                <fail message="This host cannot run a cluster:${line.separator}${findings}${line.separator}${withoutDocker}">
                                     <condition>
                                         <isfailure code="${doctor}" />
                                     </condition>

@@ -157,7 +157,7 @@ engine_answers() {
         problem=$(within $limit docker version 2>&1 >/dev/null) || status=$?
         case $status in 124 | 137) echo "nonet: Docker has not answered within $limit s" >&2 ;; *) return $status ;; esac
     done
-    missing "Docker runs, but does not answer" "try again when this computer is less busy, or restart Docker"
+    missing "Docker runs, but does not answer" "try again when this host is less busy, or restart Docker"
 }
 
 # engine [ADDRESS]: succeeds once Docker answers. As root on Linux it installs and starts Docker; otherwise it says how, and exits.

@@ -122,7 +122,7 @@ record Maintenance(Session session) {
     void rotateCa() {
         session.change(() -> {
             CertificateRotation.on(cluster()).replaceAuthority(ClusterSecrets.DEFAULT_LIFETIME);
-            result("Cluster " + cluster().name() + " has a new certificate authority.");
+            result("Cluster " + cluster().name() + " has a new CA.");
         });
     }
 

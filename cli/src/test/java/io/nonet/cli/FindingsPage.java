@@ -22,7 +22,7 @@ final class FindingsPage {
             | [failure](#failures) | The job has not survived, so the exit code is 1. |
             | [cause](#causes) | It explains a failure of the same disturbance. Start with it, if there is one. |
             | [gap](#gaps) | The verdict's words would cover something that was not shown. A gap allows no pass, so the exit code is 2. |
-            | [premise](#premises) | The job file calls for something, and the cluster has provided it. It allows a pass. |
+            | [premise](#premises) | The job file needs something, and the cluster has provided it. It allows a pass. |
             | [scope](#scope) | It tells what ran, and what was seen meanwhile. It allows a pass. Some of it is only on the page and in `--verbose`. |
 
             The JSON of a trial gives the last three the kind `note`.

@@ -112,7 +112,7 @@ class OperationsIT {
         ok("heal --wait");
 
         TestingCommand rotation = TestingCommand.start(folder, "rotate", "ca", "--name", name);
-        await().atMost(Duration.ofMinutes(3)).until(() -> rotation.said().contains("add the new authority"));
+        await().atMost(Duration.ofMinutes(3)).until(() -> rotation.said().contains("add the new CA"));
         rotation.process().destroyForcibly().waitFor();
         assertThat(nonet(ExitCode.FAILED, "status")).contains("unfinished", "rotate ca");
         nonet(ExitCode.UNUSABLE, "node add nomad-client");

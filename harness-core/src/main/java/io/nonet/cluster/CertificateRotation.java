@@ -66,9 +66,9 @@ public final class CertificateRotation {
     public void renew(List<NodeSpec> nodes, Optional<Duration> lifetime, Nomad how) {
         Authority authority = authority(cluster);
         lifetime.filter(time -> time.compareTo(rest(authority)) > 0).ifPresent(time -> {
-            throw new TopologyException("lifetime", "at most the authority's", time.toString())
+            throw new TopologyException("lifetime", "at most the CA's", time.toString())
                     .saying(
-                            "the authority expires at " + authority.expires()
+                            "the CA expires at " + authority.expires()
                                     + ", and all its certificates with it. Choose a shorter time, or make a new one with nonet rotate ca.");
         });
         List<String> names = nodes.stream().map(NodeSpec::name).toList();
@@ -149,7 +149,7 @@ public final class CertificateRotation {
         String both = access.caCertificatePem() + next.certificatePem();
         ClusterCredentials.of(cluster).recordAccess(new Access(both, access.operator()));
         MutualTls ofNext = MutualTls.client(next.issueToOperator(cluster.topology(), now(), rest(next)), both);
-        giveAuthorities("add the new authority to ", both, "accepts the new authority", url -> answers(url, ofNext));
+        giveAuthorities("add the new CA to ", both, "accepts the new CA", url -> answers(url, ofNext));
     }
 
     /** Gives all nodes and the operator certificates of an authority, and keeps its key for later ones. */
@@ -167,7 +167,7 @@ public final class CertificateRotation {
         Access access = new Access(
                 next.certificatePem(), ClusterDirectory.of(cluster).read().operator());
         MutualTls only = MutualTls.client(access.operator(), access.caCertificatePem());
-        giveAuthorities("remove the old authority from ", next.certificatePem(), "answers", url -> answers(url, only));
+        giveAuthorities("remove the old CA from ", next.certificatePem(), "answers", url -> answers(url, only));
         ClusterCredentials.of(cluster).recordAccess(access);
     }
 
@@ -176,10 +176,8 @@ public final class CertificateRotation {
         return ClusterDirectory.of(cluster)
                 .readAuthority()
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        "Cluster " + cluster.name()
-                                + " has no key of its certificate authority: the Nonet that launched it kept none.",
-                        "Give it a new authority with nonet rotate ca --name " + cluster.name()
-                                + ", or launch it again."));
+                        "Cluster " + cluster.name() + " has no key of its CA: the Nonet that launched it kept none.",
+                        "Give it a new CA with nonet rotate ca --name " + cluster.name() + ", or launch it again."));
     }
 
     private void giveAuthorities(String verb, String pem, String what, Predicate<URI> works) {

@@ -162,7 +162,7 @@ record ConsulControl(Cluster cluster) implements AgentControl {
     private List<String> meshProblems() {
         return cluster.topology().connect()
                         && cluster.consul().connect().trustDomain().isEmpty()
-                ? List.of("Connect has no certificate authority yet")
+                ? List.of("Connect has no CA yet")
                 : List.of();
     }
 

@@ -58,7 +58,7 @@ final class Rewiring {
                             .readGossipKey(agent)
                             .orElseThrow(() -> new EnvironmentUnusableException(
                                     "The Nonet that launched cluster " + cluster.name()
-                                            + " kept no key of its certificate authority or its gossip, which new machines need.",
+                                            + " kept no key of its CA or its gossip, which new machines need.",
                                     "Launch it again. nonet node wipe works without them.")));
         }
         this.authority = CertificateRotation.authority(cluster);

@@ -229,7 +229,7 @@ public final class StatusCheck {
                     + nameOption + ".");
         }
         return allAnswer && Readiness.of(cluster).needsJoin()
-                ? Optional.of("Gossip may not mend this by itself. ./nonet heal --wait" + nameOption
+                ? Optional.of("Gossip may not fix this by itself. ./nonet heal --wait" + nameOption
                         + " makes the agents join again.")
                 : Optional.empty();
     }

@@ -71,10 +71,10 @@ public enum Binaries {
     public static void requireAmd64(String architecture) {
         if (!architecture.equals("amd64")) {
             throw new EnvironmentUnusableException(
-                    "--binaries upload: droplets are amd64, but the machine image on this computer is for "
-                            + architecture + ".",
+                    "--binaries upload: droplets are amd64, but the machine image on this host is for " + architecture
+                            + ".",
                     "Leave out --binaries and " + VARIABLE
-                            + ", so that the droplets download the programs, or launch from an amd64 computer.");
+                            + ", so that the droplets download the programs, or launch from an amd64 host.");
         }
     }
 

@@ -280,7 +280,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                 started.accept(machine.node());
             } catch (MachineException e) {
                 String remedy = "No droplet has answered. Their firewall allows connections only from "
-                        + planned.operator().cidr() + "; if this is not the public address of this computer,"
+                        + planned.operator().cidr() + "; if this is not the public address of this host,"
                         + " launch again with --operator ADDRESS, or with the variable NONET_OPERATOR.";
                 throw new EnvironmentUnusableException(
                         "Cannot set up the droplet of " + e.getMessage(),

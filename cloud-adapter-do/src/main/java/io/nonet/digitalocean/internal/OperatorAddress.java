@@ -79,7 +79,7 @@ public record OperatorAddress(String cidr) {
 
     private static EnvironmentUnusableException unknown(String why, Exception cause) {
         return new EnvironmentUnusableException(
-                "Cannot determine this computer's public IP address: " + why + ".",
+                "Cannot determine this host's public IP address: " + why + ".",
                 "Set it with --operator ADDRESS, or in the variable NONET_OPERATOR.",
                 cause);
     }

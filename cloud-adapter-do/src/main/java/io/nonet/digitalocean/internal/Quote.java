@@ -46,7 +46,7 @@ public record Quote(LaunchPlan plan, String image, Subnet range, List<Line> line
 
     /** What the droplets cost if this computer cannot remove them, as a sentence. */
     public String ifComputerIsOff() {
-        return "If this computer is off or offline then, they go on costing up to $" + monthly()
+        return "If this host is off or offline then, they go on costing up to $" + monthly()
                 + " a month, until Nonet next runs here with the token.";
     }
 

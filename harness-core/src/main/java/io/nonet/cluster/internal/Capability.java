@@ -5,7 +5,7 @@ public enum Capability {
     /** Containers on the network of the cluster, such as a load balancer or a web server. */
     CONTAINERS_BESIDE("sidecar containers"),
     /** Ports on this computer that lead to the agents, and stay open when a command has ended. */
-    PUBLISHED_PORTS("agent ports published on this computer"),
+    PUBLISHED_PORTS("agent ports published on this host"),
     LOGS_WITHOUT_POWER("logs of machines that are off"),
     UPGRADES("upgrades of a running cluster");
 

@@ -157,7 +157,7 @@ public record ClusterDirectory(Path path) {
             return readIfPresent(authority()).map(Authority::new).filter(own -> trusted.contains(own.certificatePem()));
         } catch (PkiException e) {
             throw new EnvironmentUnusableException(
-                    authority() + " is damaged.", "Make a new authority with nonet rotate ca.", e);
+                    authority() + " is damaged.", "Make a new CA with nonet rotate ca.", e);
         }
     }
 

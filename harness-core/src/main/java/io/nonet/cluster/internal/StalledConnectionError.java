@@ -6,7 +6,7 @@ import io.nonet.observe.Verdict;
 /** A scenario has failed while this computer could not always reach the cluster, so it proves nothing. */
 public final class StalledConnectionError extends AssertionError implements Judged {
     public static final String DOUBT =
-            "This computer's connection to the cluster was interrupted during the test, which may explain its failure.";
+            "This host's connection to the cluster was interrupted during the test, which may explain its failure.";
 
     private static final long serialVersionUID = 1L;
 

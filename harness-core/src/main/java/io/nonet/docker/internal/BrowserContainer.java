@@ -135,7 +135,7 @@ public final class BrowserContainer implements AutoCloseable {
                 return tunnel(port);
             } catch (IOException | DockerException e) {
                 throw new EnvironmentUnusableException(
-                        "The browser cannot reach port " + port + " of this computer: " + e.getMessage() + ".",
+                        "The browser cannot reach port " + port + " of this host: " + e.getMessage() + ".",
                         "Run images/build --browser, and try again.",
                         e);
             }

@@ -233,7 +233,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         }
         boolean remapped = options.contains("name=userns");
         return Requirement.met(
-                subject, remapped ? "Docker with userns-remap, which Nonet turns off for its machines" : "Docker");
+                subject, remapped ? "Docker with userns-remap, which Nonet turns off for its nodes" : "Docker");
     }
 
     /** Checks that this process can connect to the nodes' ports, which are published on the loopback address of the engine's host. */
@@ -282,7 +282,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         if (version == null) {
             return Requirement.missing(
                     subject,
-                    "Docker " + engine.getServerVersion() + " has no cgroup namespaces, which machines need.",
+                    "Docker " + engine.getServerVersion() + " has no cgroup namespaces, which nodes need.",
                     "Install Docker 20.10 or newer.");
         }
         Map<String, Boolean> controllers = new LinkedHashMap<>();
@@ -328,7 +328,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                 : Requirement.missing(
                         KERNEL,
                         "The kernel " + release + " was built without " + String.join(", ", missing)
-                                + ": machines need nf_tables, and overlayfs for Nomad's docker driver.",
+                                + ": nodes need nf_tables, and overlayfs for Nomad's docker driver.",
                         "Use a host whose kernel has both, such as Debian, Ubuntu or Fedora.");
     }
 
@@ -363,7 +363,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                 ? Requirement.met(CAPABILITIES, String.join(", ", needed))
                 : Requirement.missing(
                         CAPABILITIES,
-                        "The engine cannot grant machines " + String.join(", ", missing)
+                        "The engine cannot grant nodes " + String.join(", ", missing)
                                 + ", because it runs without them itself.",
                         "Start the engine with these capabilities (a container: --privileged), or use another host.");
     }
@@ -441,7 +441,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         } catch (DockerException | DockerClientException e) {
             return List.of(Requirement.missing(
                     CAPABILITIES,
-                    "The engine cannot start a container with the capabilities that machines need, "
+                    "The engine cannot start a container with the capabilities that nodes need, "
                             + Components.capabilities(usual, client) + ": "
                             + String.valueOf(e.getMessage()).strip(),
                     "Use an engine that can grant them; its log has the details."));
@@ -456,7 +456,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                         : Requirement.missing(
                                 KERNEL,
                                 "In a container on the engine's host, " + String.join(" and ", missing)
-                                        + " do not work; machines need nf_tables, and overlayfs for Nomad's docker driver.",
+                                        + " do not work; nodes need nf_tables, and overlayfs for Nomad's docker driver.",
                                 "Use a host whose kernel has both, such as Debian, Ubuntu or Fedora."),
                 Requirement.met(CAPABILITIES, "granted to a container"));
     }

@@ -224,7 +224,7 @@ public final class OutputFile {
         /** Returns its message. */
         public static String words(Path file) {
             return file
-                    + " was not written by Nonet, or was edited since, so it stays as it is. Choose another place, or remove it";
+                    + " was not written by Nonet, or was edited since, so it stays as it is. Choose another path, or remove it";
         }
     }
 }

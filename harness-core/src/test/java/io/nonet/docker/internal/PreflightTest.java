@@ -105,7 +105,7 @@ class PreflightTest {
                 .withMessageContaining("3 problems:")
                 .withMessageContaining("lacks the cgroup controllers cpuset")
                 .withMessageContaining("without CONFIG_NF_TABLES")
-                .withMessageContaining("cannot grant machines NET_ADMIN, SYS_PTRACE, SYS_ADMIN");
+                .withMessageContaining("cannot grant nodes NET_ADMIN, SYS_PTRACE, SYS_ADMIN");
     }
 
     @Test

@@ -144,7 +144,7 @@ public record AdaptedJob(
                     for (String path : JobFolder.missingIn(error)) {
                         madeUp.add(PlaceholderTexts.file(path));
                         notChecked.add(
-                                "the file " + path + ", which was made up. Without it Nomad cannot parse the job");
+                                "the file " + path + ", which is a placeholder. Without it Nomad cannot parse the job");
                         filled = withMadeUpFile(filled, path);
                         whole = withMadeUpFile(whole, path);
                     }
@@ -505,7 +505,7 @@ public record AdaptedJob(
                 ? refusal
                 : new JobFileException(
                         refusal.obstacle()
-                                .followedBy("\nThis is with what Nonet made up: "
+                                .followedBy("\nThis is with Nonet's placeholders: "
                                         + String.join("; ", substitutes.madeUp())),
                         refusal);
     }

@@ -81,7 +81,7 @@ final class ClientRestart {
                         : NodeFiles.NOMAD;
                 machine.run(
                         TIMEOUT,
-                        "cannot give Nomad the registry login",
+                        "cannot give Nomad the registry credentials",
                         List.of("sh", "-c", USE_LOGIN, "sh", LOGIN, plugins));
             }
             List<String> useProxy = List.of("sh", "-c", USE_PROXY, "sh", PROXY);

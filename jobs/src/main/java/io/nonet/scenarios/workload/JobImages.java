@@ -87,7 +87,10 @@ final class JobImages {
                         && settings.login()
                                 .filter(DriverSettings.Login::hasVariables)
                                 .isPresent()) {
-                    warnOfPull(task, "only the running task knows its login, and your Docker cannot pull " + name);
+                    warnOfPull(
+                            task,
+                            "only the running task knows its registry credentials, and your Docker cannot pull "
+                                    + name);
                     return;
                 }
                 throw missing(task, name, e);

@@ -141,7 +141,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
                 .and(ofVault)
                 .and(volumes.substitutes().changing(cluster.timeline().redaction()::apply));
         if (!substitutes.madeUp().isEmpty()) {
-            story.step("made up: " + String.join("; ", substitutes.madeUp()), () -> {});
+            story.step("placeholders: " + String.join("; ", substitutes.madeUp()), () -> {});
         }
         JobSpec provided = JobImages.provide(cluster, file, spec, data);
         return new PlannedJob(provided, planned.counts(), substitutes, JobModel.of(provided, file.name(), file.hcl()));

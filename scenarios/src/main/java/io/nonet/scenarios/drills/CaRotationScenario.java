@@ -33,13 +33,10 @@ import org.junit.jupiter.api.Test;
 
 /** The certificate authority is replaced in three rounds: all trust both, all get new certificates, and all drop the old one. */
 @NonetTest(fresh = true)
-@Scenario(
-        name = "ca-rotation",
-        summary = "Drill: the certificate authority is replaced, and no request fails.",
-        typicalSeconds = 80)
+@Scenario(name = "ca-rotation", summary = "Drill: the CA is replaced, and no request fails.", typicalSeconds = 80)
 record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
-    @DisplayName("the authority is replaced without an outage")
+    @DisplayName("the CA is replaced without an outage")
     void theAuthorityIsReplaced() {
         try (Drill drill = new Drill(cluster, story)) {
             Access old = ClusterDirectory.of(cluster).read();
@@ -47,7 +44,7 @@ record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory 
             operator().rotateCa();
             MutualTls ofOld = MutualTls.client(
                     old.operator(), ClusterDirectory.of(cluster).read().caCertificatePem());
-            drill.reached("no agent accepts a certificate of the old authority", () -> {
+            drill.reached("no agent accepts a certificate of the old CA", () -> {
                 for (AgentSystem system : AgentSystem.all(cluster)) {
                     assertThat(system.agents()).allSatisfy(node -> {
                         assertThat(system.answers(node))
@@ -71,7 +68,7 @@ record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory 
 
     @Test
     @Tag(Mistakes.TAG)
-    @DisplayName("mistake: a node gets its new certificate before the others trust the new authority")
+    @DisplayName("mistake: a node gets its new certificate before the others trust the new CA")
     void nobodyTrustsTheNewAuthority() {
         try (Drill drill = new Drill(cluster, story)) {
             NodeSpec node = clients().get(2);

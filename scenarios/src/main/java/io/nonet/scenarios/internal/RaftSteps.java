@@ -361,7 +361,7 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
         premise("the majority stayed in contact", () -> {
             if (log(leader).lostItsMajority(term)) {
                 throw new AssertionError(leader.name() + " stepped down, since a server that was not cut off did not"
-                        + " answer it in time. This can happen on a computer that is too busy.");
+                        + " answer it in time. This can happen on a host that is too busy.");
             }
         });
         checkSameLeader(leader, term, majority);

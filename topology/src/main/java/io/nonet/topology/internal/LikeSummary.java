@@ -107,7 +107,7 @@ public final class LikeSummary {
                 .anyMatch(
                         client -> client.privileged() || !client.capabilities().isEmpty())) {
             lines.add(
-                    "warning: these clients allow privileged tasks or more capabilities. In containers, such tasks reach this computer's kernel");
+                    "warning: these clients allow privileged tasks or more capabilities. In containers, such tasks reach this host's kernel");
         }
         if (topology.nomadNodes().stream()
                 .map(node -> profiles.settings(Agent.NOMAD, node))

@@ -172,7 +172,7 @@ public final class VerbatimFiles {
         }
         if (agents.values().stream().flatMap(own -> own.stated().values()).anyMatch(setting -> setting.key()
                 .matches(VerbatimAgent.CERTIFICATE))) {
-            premises.add("Valid certificates of one authority took the place of yours.");
+            premises.add("Valid certificates of one CA took the place of yours.");
         }
         return premises;
     }

@@ -77,7 +77,7 @@ public final class Authority {
         try {
             authorityKeys = newKeys();
         } catch (GeneralSecurityException e) {
-            throw new PkiException("making the key of the certificate authority of cluster " + topology.name(), e);
+            throw new PkiException("making the key of the CA of cluster " + topology.name(), e);
         }
         permitted = PermittedNames.of(topology);
         certificatePem = authorityPem(now, lifetime);
@@ -114,7 +114,7 @@ public final class Authority {
             certificatePem = pem("CERTIFICATE", certificate.getEncoded());
             expires = certificate.getNotAfter().toInstant();
         } catch (GeneralSecurityException | IOException e) {
-            throw new PkiException("reading a certificate authority", e);
+            throw new PkiException("reading a CA", e);
         }
     }
 

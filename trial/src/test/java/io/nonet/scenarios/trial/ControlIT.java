@@ -81,7 +81,7 @@ class ControlIT {
                         assertThat(judged.verdict()).as(judged.reason()).isEqualTo(Verdict.FAILED));
         assertThat(calledFor).allMatch(one -> DisturbanceAction.of(one).hasControl());
         assertThat(cluster.timeline().snapshot().values(Step.class))
-                .filteredOn(step -> step.description().startsWith("control: "))
+                .filteredOn(step -> step.description().startsWith("baseline run: "))
                 .hasSizeGreaterThanOrEqualTo(calledFor.size());
     }
 

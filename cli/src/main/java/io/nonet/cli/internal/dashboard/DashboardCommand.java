@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "dashboard",
         header = "Show a running cluster in a browser, with buttons to inject and heal faults.",
         description = {
-            "Serves a live page on this computer only: nodes, leaders, members, allocations and faults."
+            "Serves a live page on this host only: nodes, leaders, members, allocations and faults."
                     + " Prints the page's address, which contains a token: anyone who has it can break the cluster.",
             "Press Ctrl-C to end it; the cluster and its faults stay."
         },

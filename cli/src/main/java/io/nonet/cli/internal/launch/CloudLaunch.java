@@ -76,7 +76,7 @@ public final class CloudLaunch extends CommandOptions {
             paramLabel = "ADDRESS",
             description =
                     "On DigitalOcean: the only IP address that may connect to the droplets. Default: NONET_OPERATOR, or else this"
-                            + " computer's, according to checkip.amazonaws.com.")
+                            + " host's, according to checkip.amazonaws.com.")
     private @Nullable String operator;
 
     private @Nullable MachineSetUp setUp;
@@ -185,9 +185,8 @@ public final class CloudLaunch extends CommandOptions {
                 operator,
                 requireNonNull(setUp, "a launch without a quote"));
         context.terminal()
-                .say(
-                        "Creating the droplets. From any computer, this removes them: ./nonet down --on digitalocean --run "
-                                + accepted.plan().run());
+                .say("Creating the droplets. From any host, this removes them: ./nonet down --on digitalocean --run "
+                        + accepted.plan().run());
         Map<String, String> images = Map.of("digitalocean", accepted.image());
         return new Launch(context, droplets, images, quote.plan().topology(), left, limit, keep, command);
     }

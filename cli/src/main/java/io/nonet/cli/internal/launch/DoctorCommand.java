@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "doctor",
-        header = "Check whether this computer can launch a cluster.",
+        header = "Check whether this host can launch a cluster.",
         description = "Checks everything that a launch needs, without launching a cluster. Exit code 0 if all is"
                 + " there, 3 if not. If Docker runs in a virtual machine, some checks run in a temporary"
                 + " container.",

@@ -89,7 +89,7 @@ public final class PowerCommands {
             name = "start",
             header = "Start a stopped cluster, with its data.",
             description = {
-                "Starts a cluster again after nonet stop, or after this computer was off or asleep: starts"
+                "Starts a cluster again after nonet stop, or after this host was off or asleep: starts"
                         + " its machines, heals all faults, and waits until it is ready, for up to 3 minutes, or longer with slower timers.",
                 "Expired certificates are renewed for three days. The cluster keeps its ports on this host."
             },

@@ -33,7 +33,7 @@ public final class RemovalCommands {
                 "A cluster that nonet up launched in another project's folder stays, as long as that folder exists.",
                 "On DigitalOcean it removes a run's droplets, VPC, firewall, key and tags, even after an"
                         + " interrupted launch or removal. A cluster that was launched from this folder does not need --on."
-                        + " Any other needs --run, which works from any computer that has the token."
+                        + " Any other needs --run, which works from any host that has the token."
             },
             footer = {
                 "  ./nonet down",
@@ -164,7 +164,7 @@ public final class RemovalCommands {
             }
             if (provider.isCloud()) {
                 if (images) {
-                    throw wrong("--images: expected without --on digitalocean; the images are stored on this computer");
+                    throw wrong("--images: expected without --on digitalocean; the images are stored on this host");
                 }
                 Optional<Duration> age = all ? Optional.of(Duration.ZERO) : Optional.ofNullable(olderThan);
                 new CloudRemoval(context).sweep(age, Optional.ofNullable(name), dryRun);

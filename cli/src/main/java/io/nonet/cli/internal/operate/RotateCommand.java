@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rotate",
-        header = "Replace gossip keys, certificates or the authority.",
+        header = "Replace gossip keys, certificates or the CA.",
         description = "Does so while the cluster runs, in the steps that the vendors describe.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {RotateCommand.Gossip.class, RotateCommand.Certificates.class, RotateCommand.Ca.class},
@@ -62,7 +62,7 @@ public final class RotateCommand extends CliCommand {
             name = "certificates",
             header = "Give nodes new certificates.",
             description =
-                    "Gives nodes new keys and certificates of the same authority, one by one. Reloads Consul and restarts Nomad, and"
+                    "Gives nodes new keys and certificates of the same CA, one by one. Reloads Consul and restarts Nomad, and"
                             + " checks that they show the new one. Tasks keep running.",
             footer = {
                 "  ./nonet rotate certificates",
@@ -80,7 +80,7 @@ public final class RotateCommand extends CliCommand {
         @Option(
                 names = "--lifetime",
                 paramLabel = "DURATION",
-                description = "How long they are valid, at least 10s. Default: as long as the authority.")
+                description = "How long they are valid, at least 10s. Default: as long as the CA.")
         private @Nullable Duration lifetime;
 
         @Option(
@@ -111,10 +111,10 @@ public final class RotateCommand extends CliCommand {
 
     @Command(
             name = "ca",
-            header = "Replace the certificate authority.",
+            header = "Replace the certificate authority (CA).",
             description =
-                    "Lets all nodes trust a new authority, gives them and you its certificates, and removes the old one. The cluster"
-                            + " then lasts for three more days. Needs no key of the old authority. Tasks keep running.",
+                    "Lets all nodes trust a new CA, gives them and you its certificates, and removes the old one. The cluster"
+                            + " then lasts for three more days. Needs no key of the old CA. Tasks keep running.",
             footer = {"  ./nonet rotate ca"})
     static final class Ca extends ChangeCommand {
         @Override

@@ -72,10 +72,10 @@ record HostChecks(Checks checks, CliContext context) {
     /** What {@code nonet env} puts on the path. */
     private String programs(Cluster cluster) {
         Path folder = AgentBinaries.folder(context, cluster, TargetAgents.of(cluster, null))
-                .orElseThrow(() ->
-                        new Ended(Status.NOT_TRIED, "consul and nomad for this computer could not be downloaded"));
+                .orElseThrow(
+                        () -> new Ended(Status.NOT_TRIED, "consul and nomad for this host could not be downloaded"));
         return folder.toString().contains("/" + AgentBinaries.ON_NODE)
-                ? "consul or nomad does not start on this computer, so nonet env runs it in a container"
-                : "consul and nomad start on this computer";
+                ? "consul or nomad does not start on this host, so nonet env runs it in a container"
+                : "consul and nomad start on this host";
     }
 }

@@ -198,9 +198,9 @@ record JobChecks(Checks checks, Cluster cluster) {
                 .orElseThrow(() -> new AssertionError(trial.reason()));
         Checks.require(
                 result.verdict() == Verdict.PASSED,
-                (result.verdict() == Verdict.FAILED ? "A sound job does not survive it: " : "Inconclusive: ")
+                (result.verdict() == Verdict.FAILED ? "A known-good job does not survive it: " : "Inconclusive: ")
                         + result.reason());
-        return "a sound job survives it; " + result.failedRequests().orElseThrow() + " of "
+        return "a known-good job survives it; " + result.failedRequests().orElseThrow() + " of "
                 + result.requests().orElseThrow() + " requests failed";
     }
 }

@@ -23,7 +23,7 @@ public final class Selftest {
         HostChecks host = new HostChecks(checks, context);
         boolean isUsable = host.beforeLaunch(topology);
         if (!isUsable) {
-            checks.giveUp("this computer cannot launch a cluster");
+            checks.giveUp("this host cannot launch a cluster");
         }
         List<Cluster> launched = new ArrayList<>();
         checks.attempt("cluster/launch", () -> {

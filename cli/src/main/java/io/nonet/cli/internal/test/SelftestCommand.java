@@ -32,10 +32,10 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "selftest",
-        header = "Try what Nonet relies on, with your versions and on this computer.",
+        header = "Try what Nonet relies on, with your versions and on this host.",
         description = {
             "Launches nine nodes, and tries in a few minutes each driver, a bridge, the reset, drains, elections, each"
-                    + " kind of fault and the fields of the agents' answers. Compares what it sees with what Nonet knows of"
+                    + " kind of fault and the fields of the agents' responses. Compares what it sees with what Nonet knows of"
                     + " these versions. Removes the cluster, and writes a file without secrets and names that you can attach"
                     + " to a bug report. With --vault and --connect it tries those, too.",
             "Exit codes: 0 all that was tried works, 1 something fails or differs, 3 unsupported environment."

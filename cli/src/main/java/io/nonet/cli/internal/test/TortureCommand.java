@@ -295,7 +295,7 @@ public final class TortureCommand extends ClusterCommand {
     private int torture(String name, Schedule schedule) {
         Cluster cluster = context.attach(name);
         if (Machine.allOff(cluster).size() == Machine.all(cluster).size()) {
-            terminal.say("nonet: all machines of cluster " + name + " are down. Start them with ./nonet start"
+            terminal.say("nonet: all nodes of cluster " + name + " are down. Start them with ./nonet start"
                     + nameOption(name) + ".");
             return ExitCode.FAILED;
         }

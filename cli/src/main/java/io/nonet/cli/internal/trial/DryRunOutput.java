@@ -45,7 +45,7 @@ final class DryRunOutput {
                         "cluster",
                         Stream.concat(Stream.of(size(cluster.topology())), cluster.assumed().stream())
                                 .toList()));
-        add(lines, "made up", run.substitutes().madeUp());
+        add(lines, "placeholder", run.substitutes().madeUp());
         add(lines, "note", run.notes());
         for (Advice change : run.advice()) {
             add(

@@ -34,7 +34,7 @@ final class FixOptions extends CommandOptions {
 
         if (fix && isGiven("--save-topology")) {
             throw wrong("--fix: expected without --save-topology, since a change may need another cluster;"
-                    + " save it once the file is mended");
+                    + " save it once the file is fixed");
         }
         if (write && hasOnlyInput) {
             throw wrong("--write: expected a job file, found only standard input; save the job to a file first");

@@ -44,7 +44,7 @@ record FixOutput(
         lines.addAll(decisions("Tried, and not kept:", Fate.DROPPED));
         lines.addAll(decisions("Not tried; change these yourself:", Fate.NOT_TRIED));
         if (!unmended().isEmpty()) {
-            lines.addAll(List.of("", "No line that Nonet knows mends this:"));
+            lines.addAll(List.of("", "No line that Nonet knows fixes this:"));
             unmended().forEach(sentence -> lines.addAll(Paragraphs.wrap(sentence)));
         }
         return lines;
@@ -107,7 +107,7 @@ record FixOutput(
             return switch (before.result().verdict()) {
                 case PASSED ->
                     Survival.advice(before.result().disturbances()).isEmpty()
-                            ? "Fix: nothing to mend, since the job " + passed() + "."
+                            ? "Fix: nothing to fix, since the job " + passed() + "."
                             : "Fix: the job survived, so no trial can show that the advice helps. Make that change yourself.";
                 case FAILED -> "Fix: no change was kept, so there is no diff.";
                 default -> "Fix: nothing was changed, since the job was not shown to fail.";

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         header = "Write a first nonet.yaml for the job files in this folder and below.",
         description = {
             "Examines each job file as nonet try --dry-run does, and notes what it lacks. With that file, nonet try starts all jobs: with their own programs, or with stand-ins if those cannot run.",
-            "For each template it writes a render command, and asks whether to run it on this computer, since a template can run code. Without a terminal it runs none. It passes over what Git ignores.",
+            "For each template it writes a render command, and asks whether to run it on this host, since a template can run code. Without a terminal it runs none. It passes over what Git ignores.",
             "Also writes nonet.schema.json, with which editors complete the keys. Never replaces a file."
         },
         footer = {"  ./nonet init", "  ./nonet init jobs/", "  ./nonet init --schema > nonet.schema.json"})
@@ -121,7 +121,7 @@ public final class InitCommand extends CliCommand {
         if (render || noRender) {
             return render;
         }
-        terminal.say("Rendering a template can run its author's code on this computer. Templates:");
+        terminal.say("Rendering a template can run its author's code on this host. Templates:");
         templates.forEach(name -> terminal.say("  " + VisibleText.of(name)));
         if (!Terminal.isInteractive()) {
             terminal.say("There is no terminal to ask on, so none is rendered. --render allows it.");

@@ -26,13 +26,12 @@ final class JobChoice extends CommandOptions {
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Take only this part of the jobs, such as 2/4 on the second of four machines.")
+            description = "Take only this part of the jobs, such as 2/4 on the second of four hosts.")
     private @Nullable String shard;
 
     @Option(
             names = "--render",
-            description =
-                    "With --dry-run: run the render commands of nonet.yaml on this computer. A trial always does.")
+            description = "With --dry-run: run the render commands of nonet.yaml on this host. A trial always does.")
     private boolean renders;
 
     /** Refuses them, since the command line names files. */
@@ -66,7 +65,7 @@ final class JobChoice extends CommandOptions {
     private Shard parseShard(String text) {
         return Shard.parse(text)
                 .orElseThrow(() -> wrong(
-                        "--shard: expected the number of this machine, counted from 1, and the number of all, such as 2/4, found '"
+                        "--shard: expected the number of this host, counted from 1, and the number of all, such as 2/4, found '"
                                 + text + "'"));
     }
 }

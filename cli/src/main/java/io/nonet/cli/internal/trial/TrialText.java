@@ -140,7 +140,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 .filter(note ->
                         notes.values().stream().noneMatch(other -> !other.equals(note) && other.startsWith(note)))
                 .forEach(texts::add);
-        outcome.result().substitutes().madeUp().forEach(text -> texts.add("Made up: " + text));
+        outcome.result().substitutes().madeUp().forEach(text -> texts.add("Placeholder: " + text));
         if (hasNoProblem) {
             if (!Survival.asked(tried).isEmpty()) {
                 texts.add("Asked: " + Phrases.some(Survival.asked(tried)));
@@ -184,7 +184,8 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         lines.addAll(Paragraphs.list("Evidence:", evidence(TrialClaims.of(tried))));
         lines.addAll(Paragraphs.list("Notes:", notes(tried)));
         lines.addAll(Paragraphs.list("Assumed:", outcome.assumed()));
-        lines.addAll(Paragraphs.list("Made up:", outcome.result().substitutes().madeUp()));
+        lines.addAll(
+                Paragraphs.list("Placeholders:", outcome.result().substitutes().madeUp()));
         lines.addAll(Paragraphs.list("Asked:", Survival.asked(tried)));
         lines.addAll(Paragraphs.list("Out of scope:", OutcomeWords.notChecked(outcome)));
         lines.addAll(Paragraphs.list("Tried on:", Survival.clusters(tried)));

@@ -61,8 +61,8 @@ import picocli.CommandLine.Option;
                     + " it submits only the jobs that have changed, and keeps all data. It exits with 1 if a job does not start.",
             "Until the cluster is ready, Ctrl-C removes everything created so far.",
             "On DigitalOcean it shows the price and asks before it creates anything that costs money."
-                    + " Droplets cost money until nonet down or their --ttl, when a background process on this computer removes them."
-                    + " If it is off then, the next command with the token does. There --binaries takes download (the default: each droplet downloads the official releases and checks their checksums) or upload (the programs of this computer's machine image)."
+                    + " Droplets cost money until nonet down or their --ttl, when a background process on this host removes them."
+                    + " If it is off then, the next command with the token does. There --binaries takes download (the default: each droplet downloads the official releases and checks their checksums) or upload (the programs of this host's machine image)."
         },
         footer = {
             "  ./nonet up",

@@ -144,7 +144,7 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
                 String script = calling(folder.resolve(agent.label()));
                 if (failures.containsKey(agent)) {
                     String problem = agent.label() + " " + version + " for " + platform
-                            + " does not start on this computer: " + failures.get(agent) + ".";
+                            + " does not start on this host: " + failures.get(agent) + ".";
                     if (!onDocker) {
                         warnings.accept(problem + " Install another version, or run it on a node with nonet exec.");
                         continue;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         description = {
             "Prints the environment variables that the consul and nomad commands need to reach a cluster,"
                     + " and a PATH with both programs in the cluster's versions. The programs come from the machine"
-                    + " image, or from HashiCorp if those do not run on this computer. One that does not start here is"
+                    + " image, or from HashiCorp if those do not run on this host. One that does not start here is"
                     + " replaced by the nodes' program, in a container.",
             "With Vault it does the same for the vault command. With ACLs or Vault they include the operator's tokens, so keep the output out of logs.",
             "The shell then points at this cluster or at nothing. Its earlier addresses, tokens and namespaces"
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
                     + " the agents of one node. If a fault cuts those off, run it again.",
             "On DigitalOcean they connect through SSH tunnels, which a background process keeps open"
                     + " until the cluster is removed or has expired. Both programs must be installed then, unless"
-                    + " this computer has the machine image."
+                    + " this host has the machine image."
         },
         footer = {
             "  eval \"$(./nonet env)\" && consul members",

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "forward",
-        header = "Reach a job's service on a port of this computer.",
+        header = "Reach a job's service on a port of this host.",
         description = {
             "Listens on 127.0.0.1, prints that address, and passes each TCP connection to a healthy instance of the"
                     + " service, in Consul or in Nomad. New connections follow the instances through updates, drains and faults.",
@@ -60,7 +60,7 @@ public final class ForwardCommand extends ClusterCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "PORT",
-            description = "The port on this computer. Default: any free port.")
+            description = "The port on this host. Default: any free port.")
     private int port;
 
     @Option(

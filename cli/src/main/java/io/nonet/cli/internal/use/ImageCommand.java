@@ -34,7 +34,7 @@ public final class ImageCommand extends CliCommand {
             name = "load",
             header = "Copy images from your Docker engine to all clients.",
             description =
-                    "Your engine first pulls an image that it lacks, with your logins. Clients that have the same image get nothing."
+                    "Your engine first pulls an image that it lacks, with your registry credentials. Clients that have the same image get nothing."
                             + " Run it again after you have rebuilt an image, or added a node.",
             footer = {"  ./nonet image load shop:1", "  ./nonet image load postgres:17 registry.example.com/shop/api:4"
             })

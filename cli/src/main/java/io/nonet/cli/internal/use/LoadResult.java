@@ -40,7 +40,7 @@ record LoadResult(double asked, Duration ran, Counts counts) {
         return Optional.of("the load reached " + number(reached()) + " of " + number(asked) + " writes a second, since "
                 + (counts.failures() > counts.notSent()
                         ? "writes failed"
-                        : "the servers or this computer did not keep up"));
+                        : "the servers or this host did not keep up"));
     }
 
     List<String> lines() {

@@ -202,7 +202,7 @@ class CloudCommandsTest {
         Binaries.requireAmd64("amd64");
         assertThatThrownBy(() -> Binaries.requireAmd64("arm64"))
                 .isInstanceOf(EnvironmentUnusableException.class)
-                .hasMessageContaining("droplets are amd64, but the machine image on this computer is for arm64");
+                .hasMessageContaining("droplets are amd64, but the machine image on this host is for arm64");
     }
 
     @Test

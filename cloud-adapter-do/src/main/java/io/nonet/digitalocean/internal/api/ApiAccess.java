@@ -81,7 +81,7 @@ public final class ApiAccess {
         }
         throw new EnvironmentUnusableException(
                 URL + ": expected an address such as " + DEFAULT_BASE
-                        + ", or plain http to this computer, because the token is sent there; found "
+                        + ", or plain http to this host, because the token is sent there; found "
                         // Any other text may be the token, exported under the wrong name.
                         + (text.startsWith("http") && !text.contains("@") ? "'" + text + "'" : "something else") + ".",
                 "Correct it, or unset it.");

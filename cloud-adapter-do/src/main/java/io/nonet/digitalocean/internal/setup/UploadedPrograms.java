@@ -75,7 +75,7 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
                 .filter(versions -> versions.of(agent).equals(version))
                 .findFirst()
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        "No machine image on this computer has " + program + ".",
+                        "No machine image on this host has " + program + ".",
                         "Upgrade with the command nonet upgrade, which builds one."));
         Path archive = archive(agent, image);
         try (InputStream in = Files.newInputStream(archive)) {
@@ -158,7 +158,7 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
     }
 
     private static EnvironmentUnusableException unusable(Path archive, IOException cause) {
-        return EnvironmentUnusableException.unwritable("write the programs for the machines to " + archive, cause);
+        return EnvironmentUnusableException.unwritable("write the programs for the nodes to " + archive, cause);
     }
 
     /** The machine images on this computer. */
@@ -183,8 +183,7 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
 
         /** Copies the program of a cluster's Vault out of its image. */
         default void copyVault(Topology topology, Path target) {
-            throw new EnvironmentUnusableException(
-                    "This computer has no Vault to send.", "Let the machines download it.");
+            throw new EnvironmentUnusableException("This host has no Vault to send.", "Let the nodes download it.");
         }
     }
 }

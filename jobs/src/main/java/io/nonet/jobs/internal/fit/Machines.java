@@ -41,7 +41,7 @@ record Machines(Topology topology, String architecture) {
         String reason = value.isEmpty()
                 ? "the cluster has no " + property.split("\\.", -1)[1]
                 : property.endsWith(".arch")
-                        ? "this computer's processor architecture is " + value + "; run Nonet on one that fits"
+                        ? "this host's processor architecture is " + value + "; run Nonet on one that fits"
                         : property.endsWith(".version")
                                 ? "the cluster has " + value + "; choose another with --" + property.split("\\.", -1)[1]
                                 : "the nodes run Linux";

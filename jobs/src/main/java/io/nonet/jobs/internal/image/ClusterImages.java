@@ -135,7 +135,7 @@ public final class ClusterImages {
                 return false;
             }
             if (engine.isEmpty()) {
-                return pullOnClients(name, names, "this computer has no Docker engine", "", architecture);
+                return pullOnClients(name, names, "this host has no Docker engine", "", architecture);
             }
             HostImages host = engine.get();
             if (local.isEmpty() || (local.get().mayBePulledAgain() && !runs(local.get(), architecture))) {
@@ -288,7 +288,7 @@ public final class ClusterImages {
                     ? MissingImageException.ofPull(
                             name,
                             errors.get(0),
-                            lines(Stream.of("That is a client's error. On this computer: " + error)),
+                            lines(Stream.of("That is a client's error. On this host: " + error)),
                             architecture)
                     : MissingImageException.ofPull(
                             name,

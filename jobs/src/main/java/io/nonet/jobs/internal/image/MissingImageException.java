@@ -34,7 +34,7 @@ public final class MissingImageException extends RuntimeException {
                         registry + " limits how often you may pull. Try again later, or get a higher limit with "
                                 + logIn
                                 + ", or give your engine a mirror. Once your engine has the image, Nonet pulls it no more";
-                    case LOGIN -> registry + " wants a login, and has accepted none of yours. Run " + logIn;
+                    case LOGIN -> registry + " wants credentials, and has accepted none of yours. Run " + logIn;
                     case NAME_OR_LOGIN ->
                         registry
                                 + " has no such repository, or does not show it to you. Check the name; if it is private, run "

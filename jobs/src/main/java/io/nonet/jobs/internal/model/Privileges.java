@@ -37,7 +37,7 @@ public record Privileges(boolean privileged, List<String> capabilities) {
 
     /** Says why a task with these privileges does not run without the user's consent, in words that follow the task's name. */
     public String lackConsent() {
-        return "asks for " + this + ", which reaches this computer's kernel. Allow it with --allow-privileged";
+        return "asks for " + this + ", which reaches this host's kernel. Allow it with --allow-privileged";
     }
 
     /** A name as Nomad writes it. */

@@ -50,15 +50,15 @@ public final class InputKeys {
 
     public static final Key STAND_INS = Key.flag(
             "stand-ins",
-            "Test the job file without the application: a small server runs in place of each task, and missing values are made up. Implies --offline.");
+            "Test the job file without the application: a small server runs in place of each task, and missing values get placeholders. Implies --offline.");
 
     public static final Key REGISTRY_MIRROR = Key.text(
             "registry-mirror",
             "URL",
             "A Docker Hub mirror for the clients, for images that your own Docker cannot pull.");
 
-    public static final Key REGISTRY_LOGIN =
-            Key.text("registry-login", "FILE", "A configuration of Docker with more logins. Your own need no option.");
+    public static final Key REGISTRY_LOGIN = Key.text(
+            "registry-login", "FILE", "A Docker config.json with more registry credentials. Your own need no option.");
 
     public static final Key PROXY = Key.text("proxy", "URL", "The proxy through which the clients reach registries.");
 

@@ -96,7 +96,7 @@ public record Setting(Key key, int line, List<Given> values) {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw key.wrong("expected a path that this computer can have, found " + text);
+            throw key.wrong("expected a path that this host can have, found " + text);
         }
     }
 

@@ -86,7 +86,7 @@ public final class DockerLogin {
         boolean usesStore = !configuration.path("credsStore").asText("").isEmpty()
                 || !configuration.path("credHelpers").isEmpty();
         return auths.isEmpty() && !usesStore
-                ? Optional.of(file + " has no login. Run docker login first.")
+                ? Optional.of(file + " has no credentials. Run docker login first.")
                 : Optional.empty();
     }
 }

@@ -29,7 +29,7 @@ public record ClusterChoice(
     public static final Key PARALLEL = Key.text(
             "parallel",
             "N",
-            "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as fit the processors and memory of this computer; 1 with --check. For the jobs of nonet.yaml, also how many are started at once.");
+            "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as fit the processors and memory of this host; 1 with --check. For the jobs of nonet.yaml, also how many are started at once.");
 
     /** Returns the choice of some settings. Throws a {@link WrongSettingException} if they do not go together. */
     public static ClusterChoice of(Host host, Frontend frontend, Settings settings, TopologyChoice choice) {

@@ -30,7 +30,7 @@ import java.util.List;
 public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     public static final Key ALLOW_PRIVILEGED = Key.flag(
             "allow-privileged",
-            "Allow the privileged tasks and the capabilities that the jobs ask for. They reach this computer's kernel.");
+            "Allow the privileged tasks and the capabilities that the jobs ask for. They reach this host's kernel.");
 
     public static final Key SAVE_TOPOLOGY =
             Key.text("save-topology", "FILE", "Write the cluster that fits the jobs to a topology file, for --config.");

@@ -126,7 +126,7 @@ record JobFindings(
     private static Stream<String> scope(Substitutes substitutes, List<String> assumed) {
         return Stream.of(
                         substitutes.notChecked().stream(),
-                        inOne("what Nonet made up or replaced: ", substitutes.madeUp()),
+                        inOne("what Nonet replaced or filled with placeholders: ", substitutes.madeUp()),
                         inOne("what it assumed of your cluster: ", assumed))
                 .flatMap(some -> some);
     }

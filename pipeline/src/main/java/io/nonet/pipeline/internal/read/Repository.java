@@ -166,7 +166,7 @@ public record Repository(
         Settings settings = usedSettings(entry, notChecked);
         settings.text(TrialKeys.CHECK).ifPresent(command -> say(entry, "will run as its check: " + command));
         if (settings.isOn(JobCluster.ALLOW_PRIVILEGED)) {
-            say(entry, "may run privileged tasks, which reach this computer's kernel");
+            say(entry, "may run privileged tasks, which reach this host's kernel");
         }
         TopologyChoice choice = topology.with(settings);
         List<JobFile> files = entry.files().stream()

@@ -228,7 +228,7 @@ final class JobsReader {
         try {
             return folder.resolve(text).normalize();
         } catch (InvalidPathException e) {
-            throw new TopologyException("", "a path that this computer can have", text);
+            throw new TopologyException("", "a path that this host can have", text);
         }
     }
 

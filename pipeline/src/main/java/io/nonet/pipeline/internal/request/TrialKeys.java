@@ -19,7 +19,7 @@ public final class TrialKeys {
                     "against",
                     "LIST",
                     "Disturbances, separated by commas, or all; docs/disturbances.md lists them. none only starts the jobs. basic is the seven that every job must expect."
-                            + " Default: basic, and those that the job files call for.")
+                            + " Default: basic, and those that the job files select.")
             .among(Stream.concat(
                             Stream.of("all", "none", "basic"),
                             Disturbance.chosen("all").stream().map(Disturbance::label))
@@ -51,7 +51,7 @@ public final class TrialKeys {
     public static final Key REQUEST_TIMEOUT = Key.text(
             "request-timeout",
             "TIME",
-            "How long Nonet waits for an answer. Default: 3s, and for a slow service as long as it needs.");
+            "How long Nonet waits for a response. Default: 3s, and for a slow service as long as it needs.");
 
     public static final Key SERVICE = Key.text(
             "service",

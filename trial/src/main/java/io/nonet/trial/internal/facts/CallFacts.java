@@ -25,14 +25,14 @@ public record CallFacts(RoundRecord round, BrokenCalls calls) {
     public Optional<String> whyNotShown() {
         if (round.check().isEmpty() && calls.callers().stream().allMatch(caller -> caller.requests() == 0)) {
             return Optional.of(
-                    "it did not restart, but it got no request that needs an answer. Give it a --request or a --check");
+                    "it did not restart, but it got no request that needs a response. Give it a --request or a --check");
         }
         return calls.delay()
                 .filter(delay -> delay.compareTo(round.limits().requestTimeout()) <= 0)
                 .filter(delay -> calls.callers().stream()
                         .anyMatch(caller -> caller.longest().compareTo(delay) >= 0))
                 .map(delay ->
-                        "it waited for the late answers, and Nonet cannot delay them beyond your --request-timeout."
+                        "it waited for the late responses, and Nonet cannot delay them beyond your --request-timeout."
                                 + " lost-dependency shows whether it gives up in time");
     }
 

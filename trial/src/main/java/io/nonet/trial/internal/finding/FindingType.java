@@ -28,10 +28,10 @@ public enum FindingType {
     OUTAGE(
             Gravity.TEMPORARY,
             Accept.YES,
-            "No request got a good answer for more than 5 s, or for more than your `--max-outage`. For a service"
+            "No request got a good response for more than 5 s, or for more than your `--max-outage`. For a service"
                     + " that gets no requests, it means that no instance was healthy.",
             "Run at least two instances, `spread` them over the clients, and replace one at a time. If the job"
-                    + " must have [a single instance](verdicts.md#a-single-instance), the note `downtime` tells which timers made up the"
+                    + " must have [a single instance](verdicts.md#a-single-instance), the note `downtime` tells which timers added up to the"
                     + " outage. Shorten those, and say with `--max-outage` how much you accept."),
     CHECK_FAILED(
             Gravity.TEMPORARY,
@@ -44,8 +44,8 @@ public enum FindingType {
             Gravity.TEMPORARY,
             Accept.YES,
             "A service that the group calls was slow or gone. Meanwhile the group did not answer, was restarted or"
-                    + " failed your check, or it did not recover afterwards. An answer with an error counts as an"
-                    + " answer. If the group coped, this is a note that tells how.",
+                    + " failed your check, or it did not recover afterwards. A response with an error counts as a"
+                    + " response. If the group coped, this is a note that tells how.",
             "Give its calls a time-out, and let its health check ask only about the instance itself."),
     NOT_BACK(
             Gravity.LASTING,
@@ -75,7 +75,7 @@ public enum FindingType {
             Gravity.LASTING,
             Accept.YES,
             "A task hung, and Nomad did not restart it. Nomad sees only that its process is there.",
-            "Give its service a `check` that needs an answer, such as one of the type `http`, and a `check_restart`."),
+            "Give its service a `check` that needs a response, such as one of the type `http`, and a `check_restart`."),
     GIVEN_UP(
             Gravity.LASTING,
             Accept.YES,
@@ -180,7 +180,7 @@ public enum FindingType {
             Gravity.LASTING,
             Accept.YES,
             "Since your change the job lacks something, such as a file, a value or a port. Nonet could run it all the same, and your cluster may not.",
-            "Correct the name, or give the job what it lacks. See [what is not made up](ci.md#regressions)."),
+            "Correct the name, or give the job what it lacks. See [what gets no placeholder](ci.md#regressions)."),
     NOT_STARTED(
             Gravity.LASTING,
             Accept.YES,
@@ -315,7 +315,7 @@ public enum FindingType {
     UNANSWERED_SERVICE(
             Gravity.GAP,
             Accept.YES,
-            "A service has given no good answer to any request. Nonet could not ask it, its port leads nowhere, or it answered a guessed request only with errors such as 404.",
+            "A service has given no good response to any request. Nonet could not ask it, its port leads nowhere, or it answered a guessed request only with errors such as 404.",
             "Give it a `--request` that succeeds, or a `--check`. To leave it out, name another with `--service`."),
     UNMOUNTED_VOLUME(
             Gravity.GAP,
@@ -505,12 +505,12 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "No `check_restart` acted on a task that hung, or no check noticed the hang.",
-            "Give the service a `check` that needs an answer (`http`, `grpc` or `script`), and a `check_restart`."),
+            "Give the service a `check` that needs a response (`http`, `grpc` or `script`), and a `check_restart`."),
     BLIND_CHECK_RESTART(
             Gravity.CAUSE,
             Accept.NO,
             "The group has a `check_restart`, but its check passed while a task hung, or it restarts another task.",
-            "Move the `check_restart` to a check that needs an answer from that task (`http`, `grpc` or `script`)."),
+            "Move the `check_restart` to a check that needs a response from that task (`http`, `grpc` or `script`)."),
     NOT_PREPARED_AGAIN(
             Gravity.CAUSE,
             Accept.NO,
@@ -642,7 +642,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "Slow requests broke off because their instance ended.",
-            "Make `shutdown_delay` longer than the slowest answer, or let the program finish its requests within"
+            "Make `shutdown_delay` longer than the slowest response, or let the program finish its requests within"
                     + " `kill_timeout`."),
     SPARE_CLIENT(
             Gravity.PREMISE,
@@ -673,7 +673,7 @@ public enum FindingType {
     PROVIDED(
             Gravity.PREMISE,
             Accept.NO,
-            "The text tells how the cluster has provided something that the job file calls for, or what Nomad makes of a setting. It is printed as a warning.",
+            "The text tells how the cluster has provided something that the job file needs, or what Nomad makes of a setting. It is printed as a warning.",
             "Check that your own cluster does the same."),
     NOT_COVERED(
             Gravity.SCOPE,

@@ -115,7 +115,7 @@ public final class CheckAnswers {
     /** A line for each, which begins with a line break. */
     static String lines(List<CheckAnswer> answers) {
         return answers.stream()
-                .map(answer -> "\nThe last answer to its check " + answer.check() + ": " + answer.output())
+                .map(answer -> "\nThe last response to its check " + answer.check() + ": " + answer.output())
                 .collect(Collectors.joining());
     }
 }

@@ -101,12 +101,12 @@ public final class ClusterWatch implements AutoCloseable {
         Duration sinceLast = cluster.timeline().since(lastTick);
         lastTick = now();
         if (sinceLast.minus(PAUSE).compareTo(LONGEST_STALL) > 0) {
-            saw("this computer did not run Nonet for " + Phrases.seconds(sinceLast.minus(PAUSE)), sinceLast, false);
+            saw("this host did not run Nonet for " + Phrases.seconds(sinceLast.minus(PAUSE)), sinceLast, false);
         }
         Duration stalls = Machine.totalTimeStalled(cluster);
         if (stalls.compareTo(knownStalls) > 0) {
             saw(
-                    "this computer's connection to the cluster was interrupted",
+                    "this host's connection to the cluster was interrupted",
                     sinceLast.plus(TO_NOTICE_A_STALL).plus(Machine.longestRoundTrip(cluster)),
                     false);
         }

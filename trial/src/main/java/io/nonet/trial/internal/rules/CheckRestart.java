@@ -21,7 +21,7 @@ final class CheckRestart implements Rule<TaskFacts> {
                         ? "The grace of a service in the group counts from the start of the allocation, so a longer one helps only at"
                                 + " first. Move the service into the task, or raise the limit."
                         : "Raise its grace or limit.")
-                + " Check only what a restart can mend.";
+                + " Check only what a restart can fix.";
         tasks.events().of(EventType.CHECK_RESTART).findFirst().ifPresent(one -> {
             String text = "Nomad restarted " + one.subject() + " by its check_restart (" + one.message() + "). ";
             report.add(FindingType.CHECK_RESTART, tasks.origin(one), text + remedy);

@@ -28,13 +28,13 @@ final class CutOff implements Rule.OfSettings<GroupFacts> {
                 .toList();
         for (SlowAnswers slow : hit) {
             String text = Phrases.count(slow.cutOff(), "request") + " of service "
-                    + slow.requests().probe().service() + " broke off while under way. An answer takes "
+                    + slow.requests().probe().service() + " broke off while under way. A response takes "
                     + Phrases.seconds(slow.answer()) + ", and the instance ended before that.";
             // A task that was killed has a note of its own.
             report.add(CUT_OFF, text + (facts.killed.isEmpty() ? signals(facts) : ""));
         }
         hit.stream().max(Comparator.comparing(SlowAnswers::answer)).ifPresent(slow -> {
-            String why = "Keep tasks running until their slowest answers are sent.";
+            String why = "Keep tasks running until their slowest responses are sent.";
             report.advise(ShutdownDelay.advice(facts.group, slow.services(facts.group), slow.safeDelay(), why));
             report.supersedes(NoShutdownDelay.class);
         });

@@ -14,7 +14,7 @@ final class MadeUpValue implements Rule<JobFacts> {
     public void check(JobFacts job, Report report) {
         boolean isOwnProgram = !job.record.substitutes().standIns();
         if (job.impact.has(MAKES_UP_VALUES) && isOwnProgram && job.backAfter().isEmpty()) {
-            String text = "The job does not work with the value that Nonet made up, which may be right."
+            String text = "The job does not work with Nonet's placeholder value, which may be right."
                     + " --stand-ins tests its templates alone.\n";
             report.excuseAll(NOT_SHOWN, text + report.failures());
         }

@@ -30,7 +30,7 @@ final class TooFewRequests implements Rule<ServiceFacts> {
         SlowAnswers slow = service.slow.get();
         for (GroupRecord seen : service.groups) {
             if (!seen.wasSpared() && !slow.showSafeStop(seen.group(), StopSignal.of(service.round, seen))) {
-                String text = "Not shown for " + service.probe + ": an answer takes " + Phrases.seconds(slow.answer())
+                String text = "Not shown for " + service.probe + ": a response takes " + Phrases.seconds(slow.answer())
                         + ", and an instance had only " + Phrases.count(slow.fewestUnderWay(seen.group()), "request")
                         + " under way. That is too few to tell whether a stop cuts one off."
                         + " None can be with shutdown_delay = \""

@@ -48,7 +48,7 @@ public final class BaselineRun {
         Story story = new Story(cluster.timeline());
         try {
             List<JobFile> files =
-                    story.step("prepare a control, since " + versions + " was never tested with Nonet", () -> {
+                    story.step("prepare a baseline run, since " + versions + " was never tested with Nonet", () -> {
                         Readiness.of(cluster).recover(Polling.READY_AGAIN);
                         stop(cluster, jobs);
                         return KnownGoodJob.like(
@@ -66,7 +66,7 @@ public final class BaselineRun {
             // Its results are no results of the user's jobs, so the run has them only as steps.
             ClusterTrial part = new ClusterTrial(
                     request, new DisturbanceQueue(failed, List.of()), TrialCluster.of(cluster), false, result -> {
-                        story.step("control: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
+                        story.step("baseline run: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
                         return result;
                     });
             Optional<Ending> ending = part.run(own -> ParsedJobs.on(own, request));
@@ -121,7 +121,7 @@ public final class BaselineRun {
                 : Findings.with(
                         failure,
                         FindingType.CONTROL_PASSED.finding("Nonet was never tested with " + versions
-                                + ", but a sound job of its own survived this."));
+                                + ", but a known-good job of its own survived this."));
     }
 
     /** Returns how the failed start of a job stands after the baseline run. */
@@ -132,7 +132,7 @@ public final class BaselineRun {
 
     private String excuse(String doubt, String failure) {
         return "The job may not be to blame: Nonet was never tested with " + versions
-                + ", and as a control a sound job of its own " + doubt
+                + ", and in a baseline run a known-good job of its own " + doubt
                 + "\nnonet selftest shows what works on that version. Your job: " + failure;
     }
 }

@@ -198,7 +198,8 @@ final class ResultLog {
                     && result.verdict() == Verdict.FAILED
                     && !FindingType.hasSafetyViolation(result)
                     && DisturbanceAction.of(disturbance).hasControl()) {
-                story.step(result.disturbance() + ", " + Phrases.verdict(result) + "; a control follows", () -> {});
+                story.step(
+                        result.disturbance() + ", " + Phrases.verdict(result) + "; a baseline run follows", () -> {});
                 suspected.add(result);
             } else {
                 publish(result);
@@ -207,7 +208,7 @@ final class ResultLog {
         if (of(disturbance, suspected).isEmpty()) {
             place.tried(disturbance, of(disturbance, results));
         } else {
-            place.passesOver(disturbance, "waits for a control");
+            place.passesOver(disturbance, "waits for a baseline run");
         }
     }
 

@@ -219,7 +219,7 @@ final class Rounds {
                 && repeats > 0
                 && Machine.totalTimeStalled(cluster).compareTo(stalled) > 0) {
             log.keepAttempt(disturbance, spoilt.get());
-            String why = "since this computer's connection to the cluster was interrupted";
+            String why = "since this host's connection to the cluster was interrupted";
             story.step("repeat " + disturbance.label() + ", " + why, () -> {});
             place.passesOver(disturbance, "will be repeated, " + why);
             place.begins(List.of(disturbance));

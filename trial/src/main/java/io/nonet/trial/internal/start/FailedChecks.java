@@ -59,7 +59,7 @@ final class FailedChecks {
             new Row(
                     "^0 .*(Timeout exceeded|deadline exceeded)",
                     Certainty.WAITING,
-                    "The answer takes longer than the check's timeout. Raise that, or check something faster."),
+                    "The response takes longer than the check's timeout. Raise that, or check something faster."),
             new Row(
                     "^0 .*(executable file not found|no such file|: not found)",
                     Certainty.POSSIBLE_MISMATCH,
