@@ -60,7 +60,7 @@ final class VerbatimAgents {
                 .filter(any -> TopologyParts.of(from).like().isPresent())
                 .map(agent -> agent.title()
                         + (areUsers(agent)
-                                ? " gets your text, and only the ACLs, encryption and ports that it has"
+                                ? " reads your own files, and has only the ACLs, encryption and ports that they set"
                                 : " keeps Nonet's own TLS, keys, tokens and ports, since " + reasons.get(agent)))
                 .toList();
     }

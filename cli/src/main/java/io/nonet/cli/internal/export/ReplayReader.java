@@ -108,7 +108,7 @@ final class ReplayReader {
             return;
         }
         if (OPENING.contains(name)) {
-            warnings.add("Not captured: calls that went past Nonet after nonet " + name + ".");
+            warnings.add("Not captured: the calls that your own programs made after nonet " + name + ".");
         } else if (call.isEmpty()) {
             omit(
                     command,
