@@ -62,6 +62,7 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
             return kinds;
         }
         String title = kinds.get(0).agent().title();
+        Role role = kinds.get(0).agent().servers();
         Optional<Integer> expected = kinds.stream()
                 .flatMap(kind -> kind.settings().positive(key).stream())
                 .max(Comparator.naturalOrder());
@@ -78,10 +79,14 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
         int stated = isStated ? Math.max(expected.orElse(1), kinds.size()) : USUAL_COUNT;
         int count = Math.min(5, stated | 1);
         if (!isStated) {
-            remarks.assume(count + " " + title + " servers, since no file has a number in bootstrap_expect");
+            remarks.assumeCount(
+                    role, count, count + " " + title + " servers, since no file has a number in bootstrap_expect");
         } else if (count != stated) {
-            remarks.assume(count + " " + title + (count == 1 ? " server" : " servers") + " in place of " + stated
-                    + ", since Nonet launches 1, 3 or 5");
+            remarks.assumeCount(
+                    role,
+                    count,
+                    count + " " + title + (count == 1 ? " server" : " servers") + " in place of " + stated
+                            + ", since Nonet launches 1, 3 or 5");
         }
         if (kinds.size() > 1 && kinds.size() < count) {
             remarks.assume("the files of " + title + "'s " + kinds.size() + " kinds of server in turn");
@@ -105,8 +110,11 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
         }
         int ofServers = (int) servers.stream().filter(ConfiguredAgent::isClient).count();
         int each = kinds.size() == 1 ? Math.max(2, USUAL_COUNT - ofServers) : kinds.size() <= 4 ? 2 : 1;
-        remarks.assume(each + (kinds.size() == 1 ? " Nomad clients" : " of each kind of Nomad client")
-                + ", since the files give no count");
+        remarks.assumeCount(
+                Role.NOMAD_CLIENT,
+                ofServers + each * kinds.size(),
+                each + (kinds.size() == 1 ? " Nomad clients" : " of each kind of Nomad client")
+                        + ", since the files give no count");
         return kinds.stream()
                 .flatMap(kind -> Collections.nCopies(each, kind).stream())
                 .toList();

@@ -1,6 +1,7 @@
 package io.nonet.topology.internal;
 
 import io.nonet.topology.Agent;
+import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
@@ -92,6 +93,16 @@ public final class FolderMessages {
 
     public void assume(String what) {
         notes.add(new Note(Outcome.ASSUMED, "", "", what));
+    }
+
+    /** Assumes how many nodes have a role. The user may still choose another number, and is then not told of this one. */
+    void assumeCount(Role role, int count, String what) {
+        notes.add(new Note(Outcome.ASSUMED, "", countKey(role, count), what));
+    }
+
+    /** The key of a note that holds only while so many nodes have the role. */
+    static String countKey(Role role, int count) {
+        return role.label() + "=" + count;
     }
 
     public void skip(String file, String why) {

@@ -4,6 +4,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.TopologyParts;
@@ -201,8 +202,12 @@ public final class LikeSummary {
                 .filter(note -> note.outcome() != Outcome.SKIPPED)
                 .map(LikeSummary::fileOf)
                 .collect(Collectors.toSet());
+        Set<String> counts = Stream.of(Role.values())
+                .map(role -> FolderMessages.countKey(role, topology.nodes(role).size()))
+                .collect(Collectors.toSet());
         return profiles.notes().stream()
                 .filter(note -> note.outcome() != Outcome.SKIPPED || !used.contains(note.place()))
+                .filter(note -> !note.place().isEmpty() || note.key().isEmpty() || counts.contains(note.key()))
                 .map(note -> note.outcome() == Outcome.HONOURED && !note.place().equals(profiles.folder())
                         ? onNodes(
                                 note,

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.function.Function;
@@ -75,6 +76,36 @@ class UserBehaviourTest {
         assertThat(settings(topology, Agent.NOMAD).text(key)).contains("1m");
         assertThat(settings(older, Agent.NOMAD).text(key)).isEmpty();
         assertThat(LikeSummary.brief(older)).anyMatch(line -> line.contains(key) && line.contains("nomad.d/b.hcl:1"));
+    }
+
+    @Test
+    void anAssumedNumberOfNodesIsNamedOnlyWhileTheClusterHasIt() {
+        Topology derived = like(
+                "consul/server.hcl",
+                "server = true",
+                "nomad/server.hcl",
+                "server { enabled = true }",
+                "nomad/client.hcl",
+                CLIENT);
+        String consulServers = "3 Consul servers";
+        String nomadServers = "3 Nomad servers";
+        String clients = "3 Nomad clients";
+
+        assertThat(assumed(derived)).contains(consulServers, nomadServers, clients);
+        assertThat(assumed(derived.toBuilder().layout(Layout.SINGLE).build()))
+                .doesNotContain(consulServers, nomadServers, clients);
+        assertThat(assumed(derived.toBuilder().nomadClients(5).build()))
+                .contains(consulServers, nomadServers)
+                .doesNotContain(clients);
+        assertThat(assumed(derived.toBuilder().consulServers(5).build()))
+                .contains(nomadServers, clients)
+                .doesNotContain(consulServers);
+    }
+
+    private static String assumed(Topology topology) {
+        return LikeSummary.brief(topology).stream()
+                .filter(line -> line.startsWith("assumed"))
+                .collect(Collectors.joining());
     }
 
     @Test
