@@ -15,25 +15,25 @@ import org.junit.jupiter.api.io.TempDir;
 /** A trial on the user's own cluster saves what it deletes. */
 class BackupIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final String NAME =
-            " --name backup-it-" + ProcessHandle.current().pid();
+    private static final String CLUSTER = "backup-it-" + ProcessHandle.current().pid();
+    private static final String NAME = " --name " + CLUSTER;
     private static final Path JOB =
             Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath();
+    private static final String TRIAL = "try " + JOB + " --against none --cluster " + CLUSTER;
 
     private TestingCommands nonet;
 
     @Test
     void thePrintedCommandBringsBackKeysVariablesAndJobs(@TempDir Path folder) {
         nonet = new TestingCommands(folder, URI.create("http://127.0.0.1:1"), "unused");
-        String trial = "try " + JOB + " --against none" + NAME;
         try {
             succeed("up --layout single" + NAME);
-            succeed(trial);
+            succeed(TRIAL);
             assertThat(folder.resolve(".nonet/.backups")).doesNotExist();
 
             succeed("cp " + JOB + " node-0:/tmp/shop.hcl" + NAME);
             onNode("consul kv put precious data && nomad var put mine item=kept && nomad job run /tmp/shop.hcl");
-            String output = succeed(trial);
+            String output = succeed(TRIAL);
             assertThat(onNode("consul kv get -keys")).doesNotContain("precious");
             assertThat(folder.resolve(".nonet/.backups")).isDirectoryRecursivelyContaining("glob:**/consul.snap");
 
@@ -56,7 +56,7 @@ class BackupIT {
             succeed("up --layout single --vault" + NAME);
             onNode("vault secrets enable -path=mine kv && vault kv put mine/db password=precious");
 
-            String output = succeed("try " + JOB + " --against none" + NAME);
+            String output = succeed(TRIAL);
 
             assertThat(onNode("vault secrets list")).doesNotContain("mine");
             Matcher restore = Pattern.compile("nonet (snapshot restore .*)").matcher(output);

@@ -53,9 +53,6 @@ class DashboardIT {
                 """);
         up = TestingCommand.start(folder, "up", "--name", NAME, "--config", "small.yaml", "--dashboard");
         page = new DashboardTab(NAME, up.line(ADDRESS, LAUNCHED));
-        String job = Path.of("../examples/web.nomad.hcl").toAbsolutePath().toString();
-        nonet("cp", job, "nomad-server-0:/tmp/web.hcl");
-        nonet("exec", "nomad-server-0", "--", "nomad", "job", "run", "/tmp/web.hcl");
     }
 
     @AfterAll
@@ -127,6 +124,11 @@ class DashboardIT {
 
         page.healAll();
         page.shows("#state", "✓ ready");
+        // The job starts only now, since Nomad moves it away from a client whose agent is dead for longer than its
+        // heartbeat.
+        String job = Path.of("../examples/web.nomad.hcl").toAbsolutePath().toString();
+        nonet("cp", job, "nomad-server-0:/tmp/web.hcl");
+        nonet("exec", "nomad-server-0", "--", "nomad", "job", "run", "/tmp/web.hcl");
         page.eventually(() -> assertThat(page.card("nomad-client-1").getText()).contains("1 running"));
     }
 
