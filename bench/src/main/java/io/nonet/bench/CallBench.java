@@ -205,9 +205,10 @@ final class CallBench {
             Readiness.of(cluster).recover(READY_AGAIN);
             NodeSpec leader = cluster.leaders().nomad();
             Injection killed = chaos.kill(leader, Agent.NOMAD);
-            run("awaitNomadOtherThan", () -> cluster.leaders().awaitNomadOtherThan(leader), () -> !cluster.leaders()
-                    .nomadOfMost()
-                    .equals(leader));
+            run(
+                    "awaitNomadOtherThan",
+                    () -> cluster.leaders().awaitNomadOtherThan(leader),
+                    () -> !cluster.leaders().nomadOfMost().equals(leader));
             killed.close();
         }
 

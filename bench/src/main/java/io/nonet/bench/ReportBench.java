@@ -115,13 +115,12 @@ final class ReportBench {
             run.seen(new TimedObservation<>(BEGUN, 0, started()));
             for (int at = 1; at < observations - 1; at++) {
                 long nanos = LENGTH / observations * at;
-                Observation seen =
-                        switch (kind) {
-                            case "log lines" -> log(at);
-                            case "requests" -> request(at, nanos, random);
-                            case "mixed" -> mixed(at, nanos, random);
-                            default -> throw new IllegalArgumentException("unknown kind of observations: " + kind);
-                        };
+                Observation seen = switch (kind) {
+                    case "log lines" -> log(at);
+                    case "requests" -> request(at, nanos, random);
+                    case "mixed" -> mixed(at, nanos, random);
+                    default -> throw new IllegalArgumentException("unknown kind of observations: " + kind);
+                };
                 run.seen(new TimedObservation<>(BEGUN.plusNanos(nanos), nanos, seen));
             }
             run.seen(new TimedObservation<>(

@@ -107,18 +107,25 @@ record SampleAdvice(String stanza, String lines, Consumer<ObjectNode> meaning) {
         String head = head("task", block.name());
         Place task = group.inner(block.origin().pointer(), head);
         task.add("kill_timeout", "kill_timeout = \"30s\"", json -> json.put("KillTimeout", 30 * SECOND));
-        task.add("restart", block("restart", "delay = \"1s\""), json -> object(json, "RestartPolicy")
-                .put("Delay", SECOND));
         task.add(
-                "hostname", block("config", "hostname = \"fixed-${NOMAD_ALLOC_INDEX}\""), json -> object(json, "Config")
-                        .put("hostname", "fixed-${NOMAD_ALLOC_INDEX}"));
-        task.add("volumes", block("config", "volumes = [\"../alloc/data:/kept\"]"), json -> object(json, "Config")
-                .withArrayProperty("volumes")
-                .add("../alloc/data:/kept"));
-        task.add("args", block("config", "args = [\"--appendfsync\", \"always\"]"), json -> object(json, "Config")
-                .withArrayProperty("args")
-                .add("--appendfsync")
-                .add("always"));
+                "restart",
+                block("restart", "delay = \"1s\""),
+                json -> object(json, "RestartPolicy").put("Delay", SECOND));
+        task.add(
+                "hostname",
+                block("config", "hostname = \"fixed-${NOMAD_ALLOC_INDEX}\""),
+                json -> object(json, "Config").put("hostname", "fixed-${NOMAD_ALLOC_INDEX}"));
+        task.add(
+                "volumes",
+                block("config", "volumes = [\"../alloc/data:/kept\"]"),
+                json -> object(json, "Config").withArrayProperty("volumes").add("../alloc/data:/kept"));
+        task.add(
+                "args",
+                block("config", "args = [\"--appendfsync\", \"always\"]"),
+                json -> object(json, "Config")
+                        .withArrayProperty("args")
+                        .add("--appendfsync")
+                        .add("always"));
         group.addForJob(
                 "volume",
                 block("volume \"kept\"", "type = \"host\"\nsource = \"kept\"")
@@ -134,14 +141,15 @@ record SampleAdvice(String stanza, String lines, Consumer<ObjectNode> meaning) {
                             .put("Volume", "kept")
                             .put("Destination", "/kept");
                 });
-        block.templates().forEach(template -> task.inner(template.origin().pointer(), "template")
-                .add(
-                        "change_mode",
-                        "destination = \"" + template.destination()
-                                + "\"\nchange_mode = \"signal\"\nchange_signal = \"SIGHUP\"\nsplay = \"60s\"",
-                        json -> json.put("ChangeMode", "signal")
-                                .put("ChangeSignal", "SIGHUP")
-                                .put("Splay", 60 * SECOND)));
+        block.templates()
+                .forEach(template -> task.inner(template.origin().pointer(), "template")
+                        .add(
+                                "change_mode",
+                                "destination = \"" + template.destination()
+                                        + "\"\nchange_mode = \"signal\"\nchange_signal = \"SIGHUP\"\nsplay = \"60s\"",
+                                json -> json.put("ChangeMode", "signal")
+                                        .put("ChangeSignal", "SIGHUP")
+                                        .put("Splay", 60 * SECOND)));
     }
 
     /** @param services all of a group that have this name */

@@ -28,18 +28,16 @@ final class AffectedParts {
     }
 
     private static Affected traffic(LinkFault links) {
-        Optional<String> protocol =
-                switch (links.scope().protocols()) {
-                    case TCP -> Optional.of("tcp");
-                    case UDP -> Optional.of("udp");
-                    case BOTH -> Optional.empty();
-                };
-        Optional<ClusterSystem> system =
-                switch (links.scope().services()) {
-                    case CONSUL -> Optional.of(ClusterSystem.CONSUL);
-                    case NOMAD -> Optional.of(ClusterSystem.NOMAD);
-                    case ALL -> Optional.empty();
-                };
+        Optional<String> protocol = switch (links.scope().protocols()) {
+            case TCP -> Optional.of("tcp");
+            case UDP -> Optional.of("udp");
+            case BOTH -> Optional.empty();
+        };
+        Optional<ClusterSystem> system = switch (links.scope().services()) {
+            case CONSUL -> Optional.of(ClusterSystem.CONSUL);
+            case NOMAD -> Optional.of(ClusterSystem.NOMAD);
+            case ALL -> Optional.empty();
+        };
         return Affected.ofTraffic(sides(links.partition().ways()), protocol, system);
     }
 

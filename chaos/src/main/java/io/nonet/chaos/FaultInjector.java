@@ -412,8 +412,11 @@ public class FaultInjector {
             new Injections(known.stream().map(FaultInjector.this::injection).toList()).forEach(injection -> {
                 if (attempt(injection.mechanism::heal)) {
                     journal.remove(injection.id());
-                    injection.mechanism.vacuity().ifPresent(why -> cluster.timeline()
-                            .record(Observation.Step.warning(injection.id() + ": " + why)));
+                    injection
+                            .mechanism
+                            .vacuity()
+                            .ifPresent(why ->
+                                    cluster.timeline().record(Observation.Step.warning(injection.id() + ": " + why)));
                     injection.record(FaultStage.HEALED, "healed together with all others");
                     healed.add(injection);
                 }

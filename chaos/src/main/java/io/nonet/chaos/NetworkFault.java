@@ -65,14 +65,13 @@ public record NetworkFault(LinkFault links) implements Fault {
         String first = nodes.get(0);
         List<String> others = nodes.subList(1, nodes.size());
         // A bridge needs three nodes.
-        Partition partition =
-                switch (random.between(1, nodes.size() < 3 ? 4 : 5)) {
-                    case 1 -> isolate(topology, first);
-                    case 2 -> Partition.halves(nodes);
-                    case 3 -> Partition.oneWay(List.of(first), others);
-                    case 4 -> Partition.oneWay(others, List.of(first));
-                    default -> Partition.bridge(nodes, first);
-                };
+        Partition partition = switch (random.between(1, nodes.size() < 3 ? 4 : 5)) {
+            case 1 -> isolate(topology, first);
+            case 2 -> Partition.halves(nodes);
+            case 3 -> Partition.oneWay(List.of(first), others);
+            case 4 -> Partition.oneWay(others, List.of(first));
+            default -> Partition.bridge(nodes, first);
+        };
         return random.oneOf(List.of(true, false)) ? drop(partition) : refuse(partition);
     }
 

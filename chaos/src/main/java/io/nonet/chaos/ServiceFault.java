@@ -127,10 +127,11 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
     }
 
     private boolean sharesCallsWith(ServiceFault other) {
-        return ways().stream().anyMatch(own -> other.ways().stream()
-                .anyMatch(way -> own.to().equals(way.to())
-                        && (own.from().equals(way.from())
-                                || List.of(own.from(), way.from()).contains(TaskOrder.ANYONE))));
+        return ways().stream()
+                .anyMatch(own -> other.ways().stream()
+                        .anyMatch(way -> own.to().equals(way.to())
+                                && (own.from().equals(way.from())
+                                        || List.of(own.from(), way.from()).contains(TaskOrder.ANYONE))));
     }
 
     private final class Calls extends TaskMechanism {

@@ -103,8 +103,10 @@ class TaskMechanism extends Mechanism {
     @Override
     String awaitHealed() {
         try {
-            int calls = await("calls get through again", false, all -> all.stream()
-                            .allMatch(Seen::works))
+            int calls = await(
+                            "calls get through again",
+                            false,
+                            all -> all.stream().allMatch(Seen::works))
                     .size();
             return calls == 0
                     ? "its rules are gone; no instance takes calls now"

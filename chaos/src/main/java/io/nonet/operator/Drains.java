@@ -30,7 +30,8 @@ record Drains(Session session) {
 
     /** Ends those that Nonet has begun, and no drain of the user's. */
     void end() {
-        session.cluster().endDrains().forEach(client -> session.listener()
-                .result("also restored: " + client.name() + " is eligible again"));
+        session.cluster()
+                .endDrains()
+                .forEach(client -> session.listener().result("also restored: " + client.name() + " is eligible again"));
     }
 }

@@ -34,9 +34,12 @@ record Healing(Session session) {
 
     void healIds(List<String> ids) {
         List<Injection> found = new ArrayList<>();
-        ids.stream().distinct().forEach(id -> session.injector()
-                .injection(id)
-                .ifPresentOrElse(found::add, () -> note("There is no active fault " + id + "; nothing to heal.")));
+        ids.stream()
+                .distinct()
+                .forEach(id -> session.injector()
+                        .injection(id)
+                        .ifPresentOrElse(
+                                found::add, () -> note("There is no active fault " + id + "; nothing to heal.")));
         heal(found);
     }
 
@@ -79,9 +82,10 @@ record Healing(Session session) {
             healed.add(healFaults(healing));
             new Drains(session).end();
         } finally {
-            abandoned().forEach(operation -> session.listener()
-                    .step("an operation is still unfinished. Finish it with ./"
-                            + operation.commandLine(cluster().name())));
+            abandoned()
+                    .forEach(operation -> session.listener()
+                            .step("an operation is still unfinished. Finish it with ./"
+                                    + operation.commandLine(cluster().name())));
         }
         return new Healed(
                 healed.stream().mapToInt(Healed::faults).sum(),

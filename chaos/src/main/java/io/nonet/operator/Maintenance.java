@@ -80,8 +80,9 @@ record Maintenance(Session session) {
         session.change(() -> {
             Operations.of(cluster).asOne(whole, () -> {
                 // Before the first key changes.
-                systems.stream().skip(1).forEach(system -> GossipRotation.on(cluster, system)
-                        .requireAllMembers());
+                systems.stream()
+                        .skip(1)
+                        .forEach(system -> GossipRotation.on(cluster, system).requireAllMembers());
                 systems.forEach(system -> away.addAll(rotateGossip(system)));
             });
             if (!away.isEmpty()) {

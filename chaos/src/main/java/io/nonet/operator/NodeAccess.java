@@ -55,9 +55,12 @@ record NodeAccess(Session session) {
     }
 
     void download(String words, String from, Path to) {
-        copy(words, from, (copy, node, count) -> copy.download(
-                        from, count == 1 ? to : Files.createDirectories(to.resolve(node.name())))
-                .forEach(left -> session.warn("left out " + left + ", which is neither a file nor a folder")));
+        copy(
+                words,
+                from,
+                (copy, node, count) -> copy.download(
+                                from, count == 1 ? to : Files.createDirectories(to.resolve(node.name())))
+                        .forEach(left -> session.warn("left out " + left + ", which is neither a file nor a folder")));
     }
 
     private interface Copying {

@@ -154,8 +154,9 @@ final class RollingUpgrade {
             session.listener().result(done);
             return;
         }
-        Optional<Duration> took = Readiness.of(cluster).heal(Limits.RECOVERY).map(wait -> cluster.timeline()
-                .since(start));
+        Optional<Duration> took = Readiness.of(cluster)
+                .heal(Limits.RECOVERY)
+                .map(wait -> cluster.timeline().since(start));
         session.listener().result(done + ", " + Recovery.readyAgain(took));
     }
 }

@@ -39,8 +39,9 @@ class InjectionsTest {
         meeting = new CyclicBarrier(2);
         Injections injected = injector.injectAll(BOTH);
         assertThat(injected.awaitEffect().values()).containsExactly("prove consul-0", "prove consul-1");
-        assertThat(injector.active()).hasSize(2).allMatch(active -> active.proof()
-                .isPresent());
+        assertThat(injector.active())
+                .hasSize(2)
+                .allMatch(active -> active.proof().isPresent());
         injected.heal();
         assertThat(injected.awaitHealed()).hasSize(2);
         assertThat(injector.active()).isEmpty();

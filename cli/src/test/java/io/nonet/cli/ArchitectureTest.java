@@ -91,8 +91,9 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("..cli.internal.selftest..", "..cli.internal.test..")
             .should()
-            .accessTargetWhere(
-                    describe("it changes a cluster; add a method to Operator", access -> CHANGES.entrySet().stream()
+            .accessTargetWhere(describe(
+                    "it changes a cluster; add a method to Operator",
+                    access -> CHANGES.entrySet().stream()
                             .anyMatch(type -> access.getTargetOwner().isAssignableTo(type.getKey())
                                     && access.getName().matches(type.getValue()))));
 

@@ -41,9 +41,10 @@ class BackupIT {
             assertThat(restore.find()).as(output).isTrue();
             succeed(restore.group(1));
             assertThat(onNode("consul kv get precious && nomad var get mine")).contains("data", "kept");
-            Awaitility.await("the job's tasks").atMost(LIMIT).untilAsserted(() -> assertThat(
-                            onNode("consul catalog services"))
-                    .contains("shop"));
+            Awaitility.await("the job's tasks")
+                    .atMost(LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(onNode("consul catalog services")).contains("shop"));
         } finally {
             nonet.run(LIMIT, "down" + NAME);
         }

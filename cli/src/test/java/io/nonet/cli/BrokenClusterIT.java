@@ -103,9 +103,10 @@ class BrokenClusterIT {
     @Test
     void namesAPartitionWithoutAMajorityAndItsLoss() {
         nonet(ExitCode.OK, "partition node-0 / node-1 / node-2");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(status().path("problems"))
-                .filteredOn(problem -> problem.asText().contains("no quorum"))
-                .hasSize(2));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(status().path("problems"))
+                        .filteredOn(problem -> problem.asText().contains("no quorum"))
+                        .hasSize(2));
 
         new LinkControl(cluster).force(Map.of());
 
@@ -123,8 +124,9 @@ class BrokenClusterIT {
         await().atMost(LIMIT)
                 .until(() -> AgentSystem.consul(cluster).votes().lostQuorum().isPresent());
         Machine.of(cluster, "node-2").services().start(Service.CONSUL);
-        await().atMost(LIMIT).until(() -> AgentSystem.consul(cluster)
-                .answers(cluster.topology().node("node-2")));
+        await().atMost(LIMIT)
+                .until(() ->
+                        AgentSystem.consul(cluster).answers(cluster.topology().node("node-2")));
 
         JsonNode status = status();
 

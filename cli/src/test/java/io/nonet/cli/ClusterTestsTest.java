@@ -28,9 +28,10 @@ class ClusterTestsTest {
             assertThat(files)
                     .filteredOn(file -> file.endsWith("/" + parts.get(0) + ".java"))
                     .singleElement()
-                    .satisfies(file -> parts.stream().skip(1).forEach(method -> assertThat(ROOT.resolve(file))
-                            .content()
-                            .contains(" void " + method + "(")));
+                    .satisfies(file -> parts.stream()
+                            .skip(1)
+                            .forEach(method ->
+                                    assertThat(ROOT.resolve(file)).content().contains(" void " + method + "(")));
         });
     }
 

@@ -114,9 +114,10 @@ final class CommandsPage {
     private static List<SharedOptions> findShared(List<CommandLine> commands) {
         Map<Option, List<String>> takenBy = new LinkedHashMap<>();
         for (CommandLine command : commands) {
-            options(command).values().stream().flatMap(List::stream).forEach(option -> takenBy.computeIfAbsent(
-                            option, any -> new ArrayList<>())
-                    .add(command.getCommandSpec().qualifiedName()));
+            options(command).values().stream()
+                    .flatMap(List::stream)
+                    .forEach(option -> takenBy.computeIfAbsent(option, any -> new ArrayList<>())
+                            .add(command.getCommandSpec().qualifiedName()));
         }
         List<SharedOptions> shared = new ArrayList<>();
         for (Map.Entry<String, String> heading : SHARED) {
@@ -212,10 +213,11 @@ final class CommandsPage {
     private static Map<String, List<Option>> options(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         Map<OptionSpec, String> headings = new LinkedHashMap<>();
-        groups(command, SECTION_KEY_OPTION_LIST, OPTION_IN_HELP).forEach((heading, names) -> names.stream()
-                .map(spec::findOption)
-                .filter(Objects::nonNull)
-                .forEach(option -> headings.putIfAbsent(option, heading.isEmpty() ? "option" : heading)));
+        groups(command, SECTION_KEY_OPTION_LIST, OPTION_IN_HELP)
+                .forEach((heading, names) -> names.stream()
+                        .map(spec::findOption)
+                        .filter(Objects::nonNull)
+                        .forEach(option -> headings.putIfAbsent(option, heading.isEmpty() ? "option" : heading)));
         spec.options().forEach(option -> headings.putIfAbsent(option, "option"));
 
         Map<String, List<Option>> options = new LinkedHashMap<>();

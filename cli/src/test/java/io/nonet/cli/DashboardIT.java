@@ -187,8 +187,9 @@ class DashboardIT {
     @Order(5)
     void withoutALeaderTheAllocationsAreOld() {
         page.shows("#running", "2");
-        Stream.of(1, 2, 0).forEach(server -> page.button("nomad-server-" + server, "nomad", "Kill")
-                .click());
+        Stream.of(1, 2, 0)
+                .forEach(server ->
+                        page.button("nomad-server-" + server, "nomad", "Kill").click());
 
         page.shows("#nomad-leader", "none");
         page.eventually(() -> assertThat(page.text("#running")).matches("2, \\d+ s ago"));

@@ -253,8 +253,9 @@ class GateIT {
                         .toFile());
 
         assertThat(result.at("/jobs/0/findings").findValuesAsText("text"))
-                .satisfiesExactly(text -> assertThat(text).contains("app.conf"), text -> assertThat(text)
-                        .contains("count"));
+                .satisfiesExactly(
+                        text -> assertThat(text).contains("app.conf"),
+                        text -> assertThat(text).contains("count"));
     }
 
     @Test
@@ -317,8 +318,9 @@ class GateIT {
         """);
 
         assertThat(openFindings(failing("try", "--dry-run", "--json")))
-                .satisfiesExactlyInAnyOrder(text -> assertThat(text).contains("ShutdownDelay"), text -> assertThat(text)
-                        .contains("added"));
+                .satisfiesExactlyInAnyOrder(
+                        text -> assertThat(text).contains("ShutdownDelay"),
+                        text -> assertThat(text).contains("added"));
     }
 
     private static List<String> openFindings(Path result) throws IOException {

@@ -37,11 +37,14 @@ class ManualCommandsTest {
     void askForNothing() {
         for (CommandLine command : nonet.getSubcommands().values()) {
             CommandSpec spec = command.getCommandSpec();
-            spec.options().stream().filter(OptionSpec::interactive).toList().forEach(option -> spec.remove(option)
-                    .addOption(OptionSpec.builder(option.names())
-                            .arity(option.arity())
-                            .type(String.class)
-                            .build()));
+            spec.options().stream()
+                    .filter(OptionSpec::interactive)
+                    .toList()
+                    .forEach(option -> spec.remove(option)
+                            .addOption(OptionSpec.builder(option.names())
+                                    .arity(option.arity())
+                                    .type(String.class)
+                                    .build()));
         }
     }
 

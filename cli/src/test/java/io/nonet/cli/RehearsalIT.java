@@ -110,8 +110,9 @@ class RehearsalIT {
         assertThat(rehearse(ExitCode.USAGE, "--nomad", "1.4.3", "--to", "nomad=1.6.3", "--snapshot", "cut"))
                 .contains("nomad.snap");
         assertThat(folder.resolve("runs"))
-                .satisfiesAnyOf(runs -> assertThat(runs).doesNotExist(), runs -> assertThat(runs)
-                        .isDirectoryNotContaining("glob:**rehearse-desk"));
+                .satisfiesAnyOf(
+                        runs -> assertThat(runs).doesNotExist(),
+                        runs -> assertThat(runs).isDirectoryNotContaining("glob:**rehearse-desk"));
     }
 
     /** A file that is added to today's, and the line at which its agent refuses it. */
@@ -261,9 +262,11 @@ class RehearsalIT {
                 .contains("policy unnamed", "got 500")
                 .doesNotContain(secret);
         try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
-            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(file)
-                    .content(StandardCharsets.ISO_8859_1)
-                    .doesNotContain(secret));
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain(secret));
         }
     }
 

@@ -262,9 +262,10 @@ class ReleasedFilesTest {
         assertThat(history.problems()).isEmpty();
         assertThat(history.initial(Optional.of("k0")).intValue()).isZero();
         assertThat(history.byKey().get(Optional.of("k0")))
-                .extracting(Operation::process, Operation::function, operation -> operation
-                        .answered()
-                        .toString())
+                .extracting(
+                        Operation::process,
+                        Operation::function,
+                        operation -> operation.answered().toString())
                 .containsExactly(
                         tuple("0", "read", "0"),
                         tuple("1", "read", "0"),

@@ -71,7 +71,8 @@ class SelftestIT {
                 .readTree(folder.resolve("nonet-selftest.json").toFile())
                 .path("checks")
                 .valueStream()
-                .collect(Collectors.toMap(check -> check.path("id").asText(), check -> check.path("result")
-                        .asText()));
+                .collect(Collectors.toMap(
+                        check -> check.path("id").asText(),
+                        check -> check.path("result").asText()));
     }
 }

@@ -435,9 +435,11 @@ class UntouchedSiteIT {
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(calls()).containsExactly("tcp", "udp"));
             try (Stream<Path> files = Files.walk(folder)) {
-                assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(file)
-                        .content(StandardCharsets.ISO_8859_1)
-                        .doesNotContain(SECRET));
+                assertThat(files.filter(Files::isRegularFile))
+                        .isNotEmpty()
+                        .allSatisfy(file -> assertThat(file)
+                                .content(StandardCharsets.ISO_8859_1)
+                                .doesNotContain(SECRET));
             }
         } finally {
             nonet("down");

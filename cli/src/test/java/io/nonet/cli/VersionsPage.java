@@ -81,12 +81,11 @@ final class VersionsPage {
     }
 
     private static String row(VersionFact fact) {
-        String byStanding =
-                switch (fact.standing()) {
-                    case REFUSED -> "refuses it";
-                    case DOUBTFUL -> "warns";
-                    case TESTED, UNTESTED -> "";
-                };
+        String byStanding = switch (fact.standing()) {
+            case REFUSED -> "refuses it";
+            case DOUBTFUL -> "warns";
+            case TESTED, UNTESTED -> "";
+        };
         String response = Stream.of(byStanding, fact.response())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));

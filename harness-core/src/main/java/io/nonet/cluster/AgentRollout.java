@@ -110,11 +110,13 @@ public final class AgentRollout {
     private void start(AgentSystem system) {
         Parallel.forEach(
                 system.servers(), node -> Machine.of(cluster, node).services().start(system.service()));
-        procedure.requireNone(system.agent().title() + "'s servers answer", () -> system.servers().stream()
-                .filter(server -> !system.answers(server))
-                .findFirst()
-                .map(server ->
-                        server.name() + " does not. " + Boot.endOfLog(Machine.of(cluster, server), system.service())));
+        procedure.requireNone(
+                system.agent().title() + "'s servers answer",
+                () -> system.servers().stream()
+                        .filter(server -> !system.answers(server))
+                        .findFirst()
+                        .map(server -> server.name() + " does not. "
+                                + Boot.endOfLog(Machine.of(cluster, server), system.service())));
         Runnable clients = () -> Parallel.forEach(
                 system.agents(), node -> Machine.of(cluster, node).services().start(system.service()));
         if (system.agent() == Agent.CONSUL) {

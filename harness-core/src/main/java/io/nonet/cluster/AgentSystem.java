@@ -223,8 +223,10 @@ public class AgentSystem {
 
     /** A server that says that it leads, however few of the others are left. */
     public Optional<NodeSpec> selfDeclaredLeader() {
-        return findLeader(servers(), shortLimit(), (server, answers) -> server.name()
-                        .equals(answers.get(server)))
+        return findLeader(
+                        servers(),
+                        shortLimit(),
+                        (server, answers) -> server.name().equals(answers.get(server)))
                 .leader();
     }
 

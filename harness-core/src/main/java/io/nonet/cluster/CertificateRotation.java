@@ -183,8 +183,11 @@ public final class CertificateRotation {
     private void giveAuthorities(String verb, String pem, String what, Predicate<URI> works) {
         Runnable recover = procedure.recovery();
         for (NodeSpec node : cluster.topology().nodes()) {
-            cluster.shell(node).asCommand(verb + NodeFiles.CA_FILE, () -> Machine.of(cluster, node)
-                    .write(List.of(new MachineFile(NodeFiles.CA_FILE, pem, NodeFiles.PUBLIC))));
+            cluster.shell(node)
+                    .asCommand(
+                            verb + NodeFiles.CA_FILE,
+                            () -> Machine.of(cluster, node)
+                                    .write(List.of(new MachineFile(NodeFiles.CA_FILE, pem, NodeFiles.PUBLIC))));
             for (AgentSystem system : running(node)) {
                 hangUp(node, system);
                 procedure.require(
@@ -225,8 +228,10 @@ public final class CertificateRotation {
             if (system.agent() == Agent.NOMAD && how == Nomad.RESTART) {
                 Operations.of(cluster).requireRestartable(system, List.of(node));
                 // Not AgentSystem.restart, which would wait in vain if the certificate has expired by then.
-                cluster.shell(node).asCommand("sv restart /etc/service/nomad", () -> machine.services()
-                        .restart(Service.NOMAD));
+                cluster.shell(node)
+                        .asCommand(
+                                "sv restart /etc/service/nomad",
+                                () -> machine.services().restart(Service.NOMAD));
             } else {
                 hangUp(node, system);
             }
@@ -245,14 +250,16 @@ public final class CertificateRotation {
 
     /** One that is down reads its files when it starts, but one that resumes does not. */
     private void requireNoneFrozen(List<NodeSpec> nodes) {
-        Parallel.forEach(nodes, node -> running(node).stream()
-                .filter(system -> Machine.of(cluster, node).services().isPaused(system.service()))
-                .forEach(system -> {
-                    throw new EnvironmentUnusableException(
-                            system.agent().title() + " on " + node.name()
-                                    + " is frozen, and would keep its old certificates.",
-                            "Resume it first: nonet heal --name " + cluster.name() + ".");
-                }));
+        Parallel.forEach(
+                nodes,
+                node -> running(node).stream()
+                        .filter(system -> Machine.of(cluster, node).services().isPaused(system.service()))
+                        .forEach(system -> {
+                            throw new EnvironmentUnusableException(
+                                    system.agent().title() + " on " + node.name()
+                                            + " is frozen, and would keep its old certificates.",
+                                    "Resume it first: nonet heal --name " + cluster.name() + ".");
+                        }));
     }
 
     /** A signal works even if the agent's certificate has expired, unlike a call. */

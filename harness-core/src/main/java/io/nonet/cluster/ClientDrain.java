@@ -34,11 +34,13 @@ record ClientDrain(Cluster cluster, NodeSpec client) {
     }
 
     private void run(DrainSpec how, Duration limit) {
-        begin(how, procedure -> procedure
-                .lastProblem(limit, () -> whatIsLeft(how), () -> false)
-                .ifPresent(problem -> {
-                    throw new NotReadyException(cluster.name(), limit, List.of(problem));
-                }));
+        begin(
+                how,
+                procedure -> procedure
+                        .lastProblem(limit, () -> whatIsLeft(how), () -> false)
+                        .ifPresent(problem -> {
+                            throw new NotReadyException(cluster.name(), limit, List.of(problem));
+                        }));
     }
 
     void begin(DrainSpec how) {

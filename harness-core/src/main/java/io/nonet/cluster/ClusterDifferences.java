@@ -42,8 +42,10 @@ record ClusterDifferences(ClusterDirectory directory) {
 
     List<StockDifference> of(Topology topology, Place place) {
         List<String> lines = directory.readEndedDifferences();
-        return KnownDifference.of(topology, place.name(), (row, node) -> lines.stream()
-                .anyMatch(line -> line.startsWith(row.id() + " " + node.name() + " ")));
+        return KnownDifference.of(
+                topology,
+                place.name(),
+                (row, node) -> lines.stream().anyMatch(line -> line.startsWith(row.id() + " " + node.name() + " ")));
     }
 
     private static List<String> lines(ConfigurationFile file, NodeSpec node) {

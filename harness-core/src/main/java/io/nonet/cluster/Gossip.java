@@ -72,11 +72,12 @@ record Gossip(AgentSystem system, Map<NodeSpec, List<Member>> seen) {
 
     /** Whether each agent shows each node as alive or leaving, so that gossip has nobody to reconnect to. */
     boolean missesOnlyLeaving() {
-        return seen.values().stream().allMatch(members -> members.stream()
-                .filter(member -> member.isAlive() || member.status() == MemberStatus.LEAVING)
-                .map(Member::name)
-                .toList()
-                .containsAll(Readiness.names(system.gossiping())));
+        return seen.values().stream()
+                .allMatch(members -> members.stream()
+                        .filter(member -> member.isAlive() || member.status() == MemberStatus.LEAVING)
+                        .map(Member::name)
+                        .toList()
+                        .containsAll(Readiness.names(system.gossiping())));
     }
 
     /** Makes each of the {@link #lost} agents join all other servers, as operators do. Returns their names. */

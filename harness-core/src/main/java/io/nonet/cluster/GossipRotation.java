@@ -105,14 +105,16 @@ public final class GossipRotation {
         String path = system.agent() == Agent.CONSUL ? NodeFiles.CONSUL : NodeFiles.NOMAD;
         procedure.step(
                 "set encrypt to NEW_KEY in " + path + " of each member",
-                () -> Parallel.forEach(system.gossiping(), node -> Machine.find(cluster, node)
-                        .filter(Machine::isUp)
-                        .ifPresent(machine -> {
-                            String text = cluster.shell(node)
-                                    .unrecorded("cat " + path)
-                                    .replaceFirst("(\"encrypt\"\\s*:\\s*\")[^\"]*", "$1" + key);
-                            machine.write(List.of(new MachineFile(path, text, NodeFiles.SECRET)));
-                        })));
+                () -> Parallel.forEach(
+                        system.gossiping(),
+                        node -> Machine.find(cluster, node)
+                                .filter(Machine::isUp)
+                                .ifPresent(machine -> {
+                                    String text = cluster.shell(node)
+                                            .unrecorded("cat " + path)
+                                            .replaceFirst("(\"encrypt\"\\s*:\\s*\")[^\"]*", "$1" + key);
+                                    machine.write(List.of(new MachineFile(path, text, NodeFiles.SECRET)));
+                                })));
     }
 
     /** Removes all other keys, and checks that no member has one. */

@@ -37,10 +37,13 @@ final class IdentityRenewal {
         IdentityRenewal renewal =
                 new IdentityRenewal(clients, node -> cluster.nomad(node).agent());
         Procedure procedure = new Procedure(cluster);
-        procedure.repair("renew the identities of Nomad's clients", () -> procedure
-                .lastProblem(Procedure.LIMIT, renewal::advance, () -> false)
-                .ifPresent(problem -> procedure.warn("Not all of Nomad's clients have new identities: " + problem
-                        + ". If one goes down after the servers have restarted, restart its agent.")));
+        procedure.repair(
+                "renew the identities of Nomad's clients",
+                () -> procedure
+                        .lastProblem(Procedure.LIMIT, renewal::advance, () -> false)
+                        .ifPresent(
+                                problem -> procedure.warn("Not all of Nomad's clients have new identities: " + problem
+                                        + ". If one goes down after the servers have restarted, restart its agent.")));
     }
 
     static List<NodeSpec> withIdentities(Topology topology) {

@@ -294,11 +294,14 @@ public final class NodeChanges {
         procedure.repair(
                 "make the servers forget the old ids of " + names(nodes),
                 () -> nodes.forEach(node -> new NodeRemoval(cluster, node).forget(true)));
-        Parallel.forEach(machines, machine -> agentsOf(machine.node())
-                .forEach(agent -> machine.services().start(Service.of(agent))));
+        Parallel.forEach(
+                machines,
+                machine -> agentsOf(machine.node())
+                        .forEach(agent -> machine.services().start(Service.of(agent))));
         for (AgentSystem system : emptied) {
-            procedure.await(system.agent().title() + " has a leader", () -> system.selfDeclaredLeader()
-                    .isPresent());
+            procedure.await(
+                    system.agent().title() + " has a leader",
+                    () -> system.selfDeclaredLeader().isPresent());
             if (ClusterCredentials.of(cluster).hasAcls(system.agent()) && system.agent() == Agent.CONSUL) {
                 procedure.retryAsRepair("create the ACL tokens of Consul", system::restoreTokens);
             } else if (ClusterCredentials.of(cluster).hasAcls(system.agent())) {
@@ -352,20 +355,24 @@ public final class NodeChanges {
             // Else a client waits for all servers at its first start, also for one that is down.
             files.add(new MachineFile("/var/lib/nonet-booted", "", NodeFiles.PUBLIC));
         }
-        procedure.step("start a new machine for " + node.name() + " at " + addresses.of(node), () -> ClusterParts.of(
-                        cluster)
-                .recordMachine(node, Optional.of(provisioner().create(topology, node, addresses.of(node), files))));
+        procedure.step(
+                "start a new machine for " + node.name() + " at " + addresses.of(node),
+                () -> ClusterParts.of(cluster)
+                        .recordMachine(
+                                node, Optional.of(provisioner().create(topology, node, addresses.of(node), files))));
         record(node, Optional.empty(), Observation.State.STARTING);
         awaitAgents(List.of(node));
         new NodeRemoval(cluster, node).rejoinNomad();
     }
 
     private void awaitAgents(List<NodeSpec> nodes) {
-        procedure.awaitNone("the agents of " + names(nodes) + " answer", () -> nodes.stream()
-                .flatMap(node -> agentsOf(node)
-                        .filter(agent -> !new AgentSystem(cluster, agent).answers(node))
-                        .map(agent -> agent.title() + " on " + node.name() + " does not"))
-                .findFirst());
+        procedure.awaitNone(
+                "the agents of " + names(nodes) + " answer",
+                () -> nodes.stream()
+                        .flatMap(node -> agentsOf(node)
+                                .filter(agent -> !new AgentSystem(cluster, agent).answers(node))
+                                .map(agent -> agent.title() + " on " + node.name() + " does not"))
+                        .findFirst());
         for (NodeSpec node : nodes) {
             record(node, Optional.empty(), Observation.State.UP);
             agentsOf(node).forEach(agent -> record(node, Optional.of(agent.label()), Observation.State.UP));

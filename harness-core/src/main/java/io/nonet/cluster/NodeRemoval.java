@@ -40,11 +40,12 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
     void drain() {
         AgentSystem nomad = AgentSystem.nomad(cluster);
         if (node.is(Role.NOMAD_CLIENT) && nomad.answers(node) && Reachability.hasLeader(cluster, nomad, node)) {
-            nomad.selfDeclaredLeader().ifPresent(leader -> cluster.nomad(leader)
-                    .nodes()
-                    .current(node.name())
-                    .ifPresent(client -> cluster.shell(leader)
-                            .attempt("timeout 60 nomad node drain -enable -deadline 30s -yes " + client.id())));
+            nomad.selfDeclaredLeader()
+                    .ifPresent(leader -> cluster.nomad(leader)
+                            .nodes()
+                            .current(node.name())
+                            .ifPresent(client -> cluster.shell(leader)
+                                    .attempt("timeout 60 nomad node drain -enable -deadline 30s -yes " + client.id())));
         }
     }
 
@@ -71,9 +72,10 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
             shell.unrecorded("rm " + LEAVING);
         }
         shell.attempt("sv once /etc/service/nomad && sv interrupt /etc/service/nomad");
-        new Procedure(cluster).await("Nomad on " + node.name() + " has left", () -> !Machine.of(cluster, node)
-                .services()
-                .isRunning(Service.NOMAD));
+        new Procedure(cluster)
+                .await(
+                        "Nomad on " + node.name() + " has left",
+                        () -> !Machine.of(cluster, node).services().isRunning(Service.NOMAD));
     }
 
     /**
@@ -144,9 +146,11 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
     private void forgetInConsul(AgentSystem consul, NodeSpec leader) {
         Procedure procedure = new Procedure(cluster);
         // Else the leader would register it again, and its healthy check would keep the name.
-        procedure.awaitNone("Consul knows that " + node.name() + " is gone", () -> member(consul, leader)
-                .filter(Member::isAlive)
-                .map(member -> leader.name() + " sees it as alive"));
+        procedure.awaitNone(
+                "Consul knows that " + node.name() + " is gone",
+                () -> member(consul, leader)
+                        .filter(Member::isAlive)
+                        .map(member -> leader.name() + " sees it as alive"));
         // Not -prune: an agent does that seconds later, also to a node that has come back, and then never sees that
         // one.
         if (member(consul, leader)

@@ -39,8 +39,9 @@ public final class NodeShell {
 
     /** Writes a file that only root can read. The step names its path, and not its content. */
     public void write(String path, String content) {
-        asCommand("write " + path, () -> Machine.of(cluster, node)
-                .write(List.of(new MachineFile(path, content, NodeFiles.SECRET))));
+        asCommand(
+                "write " + path,
+                () -> Machine.of(cluster, node).write(List.of(new MachineFile(path, content, NodeFiles.SECRET))));
     }
 
     /** Does in another way what a command would, and records that command. For calls with a secret, which no process list may show. */

@@ -64,9 +64,10 @@ final class NomadReset {
         }
         List<VariableStub> variables = allNamespaces.variables().list();
         variables.forEach(variable -> found.add("Nomad's variable " + variable.path()));
-        Parallel.forEach(PARALLEL, variables, variable -> nomad.inNamespace(variable.namespace())
-                .variables()
-                .delete(variable.path()));
+        Parallel.forEach(
+                PARALLEL,
+                variables,
+                variable -> nomad.inNamespace(variable.namespace()).variables().delete(variable.path()));
         if (!found.isEmpty()) {
             nomad.collectGarbage();
             return found;

@@ -182,8 +182,9 @@ final class NomadRestore {
             purgeOtherClients(client);
             removeOtherServices(client);
             // A client never starts an allocation again that has run and ended, although the snapshot calls it running.
-            procedure.retryAsRepair("replace the allocations that have ended since the snapshot", () -> running(client)
-                    .forEach((id, node) -> {
+            procedure.retryAsRepair(
+                    "replace the allocations that have ended since the snapshot",
+                    () -> running(client).forEach((id, node) -> {
                         if (!running.contains(id) && nodeIds.contains(node)) {
                             client.allocations().stop(id);
                         }
@@ -273,9 +274,12 @@ final class NomadRestore {
                     client.nodes().list().stream().map(NodeStub::id).collect(Collectors.toSet());
             client.inNamespace("*").services().names().forEach((namespace, names) -> {
                 Services services = client.inNamespace(namespace).services();
-                Parallel.forEach(Snapshots.PARALLEL, names, name -> services.instances(name).stream()
-                        .filter(instance -> !clients.contains(instance.nodeId()))
-                        .forEach(instance -> services.delete(name, instance.id())));
+                Parallel.forEach(
+                        Snapshots.PARALLEL,
+                        names,
+                        name -> services.instances(name).stream()
+                                .filter(instance -> !clients.contains(instance.nodeId()))
+                                .forEach(instance -> services.delete(name, instance.id())));
             });
         });
     }
@@ -292,8 +296,9 @@ final class NomadRestore {
                 continue;
             }
             NodeShell shell = cluster.shell(server);
-            shell.asCommand("copy the saved keys into " + KEYSTORE, () -> Machine.of(cluster, server)
-                    .write(missing));
+            shell.asCommand(
+                    "copy the saved keys into " + KEYSTORE,
+                    () -> Machine.of(cluster, server).write(missing));
             try {
                 nomad.restart(server);
             } catch (NotReadyException e) {

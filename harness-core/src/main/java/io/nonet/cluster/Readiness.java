@@ -277,8 +277,10 @@ public final class Readiness {
         }
         AgentSystem consul = AgentSystem.consul(cluster);
         List<Condition> gossip = List.of(() -> gossipProblems(consul));
-        await(limit, List.of(gossip), every(GOSSIP_WAIT, GOSSIP_WAIT, () -> Gossip.of(consul)
-                .rejoin()));
+        await(
+                limit,
+                List.of(gossip),
+                every(GOSSIP_WAIT, GOSSIP_WAIT, () -> Gossip.of(consul).rejoin()));
     }
 
     /** A task that, however often it is called, runs at most once per interval and not before the delay has passed. */
@@ -495,10 +497,12 @@ public final class Readiness {
         List<NodeSpec> nodes = system.gossiping();
         Set<String> expected = names(nodes);
         Map<Set<String>, List<String>> byView = new LinkedHashMap<>();
-        Parallel.byItem(nodes, node -> system.members(node).stream()
-                        .filter(system::counts)
-                        .map(Member::name)
-                        .collect(toCollection(TreeSet::new)))
+        Parallel.byItem(
+                        nodes,
+                        node -> system.members(node).stream()
+                                .filter(system::counts)
+                                .map(Member::name)
+                                .collect(toCollection(TreeSet::new)))
                 .forEach((node, alive) ->
                         byView.computeIfAbsent(alive, view -> new ArrayList<>()).add(node.name()));
         byView.remove(expected);

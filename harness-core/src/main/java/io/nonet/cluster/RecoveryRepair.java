@@ -95,9 +95,12 @@ final class RecoveryRepair implements Runnable {
                     if (ineligible.add(name)) {
                         new Procedure(cluster).warn(name + " stays ineligible after its drain_on_shutdown.");
                     }
-                    Repair.perform(cluster.timeline(), "make " + name + " eligible again", () -> cluster.nomad()
-                            .nodes()
-                            .setEligible(client.path("ID").asText(), true));
+                    Repair.perform(
+                            cluster.timeline(),
+                            "make " + name + " eligible again",
+                            () -> cluster.nomad()
+                                    .nodes()
+                                    .setEligible(client.path("ID").asText(), true));
                 }
             }
         } catch (ClientException | MachineException e) {

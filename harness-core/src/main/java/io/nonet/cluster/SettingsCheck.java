@@ -30,10 +30,12 @@ final class SettingsCheck {
             return;
         }
         for (AgentSystem system : AgentSystem.all(cluster)) {
-            Map<NodeSpec, JsonNode> reports = Parallel.byItem(system.agents(), node -> ClusterParts.of(cluster)
-                    .reports()
-                    .settings(system, List.of(node))
-                    .get(0));
+            Map<NodeSpec, JsonNode> reports = Parallel.byItem(
+                    system.agents(),
+                    node -> ClusterParts.of(cluster)
+                            .reports()
+                            .settings(system, List.of(node))
+                            .get(0));
             Set<String> unreported = new TreeSet<>();
             List<String> warnings = new ArrayList<>();
             reports.forEach((node, report) -> {

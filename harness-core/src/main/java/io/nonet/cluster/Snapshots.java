@@ -130,8 +130,10 @@ public final class Snapshots {
                 NodeCopy copy = NodeCopy.on(cluster, leader);
                 String there = onNode(system.agent());
                 try {
-                    procedure.despiteElections(system, () -> cluster.shell(leader)
-                            .run("umask 077 && rm -f " + there + " && " + command(system.agent(), "save")));
+                    procedure.despiteElections(
+                            system,
+                            () -> cluster.shell(leader)
+                                    .run("umask 077 && rm -f " + there + " && " + command(system.agent(), "save")));
                     if (system.agent() == Agent.NOMAD
                             && !NomadRestore.keys(cluster, leader).isEmpty()) {
                         cluster.shell(leader).asCommand("copy " + NomadRestore.KEYSTORE + " to a safe place", () -> {

@@ -173,16 +173,19 @@ public final class Vault {
             return;
         }
         Procedure procedure = new Procedure(cluster);
-        procedure.repair("tell Vault the keys that Nomad signs with", () -> procedure
-                .lastProblem(
-                        machine().hostSpeed().stretch(TO_OPEN),
-                        () -> {
-                            admitNomad();
-                            return Optional.empty();
-                        },
-                        () -> false)
-                .ifPresent(problem -> procedure.warn("Vault does not know the keys that Nomad now signs with, so tasks"
-                        + " cannot log in: " + problem + ". Run nonet heal --name " + cluster.name() + ".")));
+        procedure.repair(
+                "tell Vault the keys that Nomad signs with",
+                () -> procedure
+                        .lastProblem(
+                                machine().hostSpeed().stretch(TO_OPEN),
+                                () -> {
+                                    admitNomad();
+                                    return Optional.empty();
+                                },
+                                () -> false)
+                        .ifPresent(problem -> procedure.warn(
+                                "Vault does not know the keys that Nomad now signs with, so tasks" + " cannot log in: "
+                                        + problem + ". Run nonet heal --name " + cluster.name() + ".")));
     }
 
     private boolean admitsNomad() {

@@ -53,8 +53,10 @@ final class Backup {
                 return;
             }
             IgnoredFolder.create(backups);
-            new Story(cluster.timeline()).step("save the cluster's data in " + folder, () -> Snapshots.on(cluster)
-                    .save(folder));
+            new Story(cluster.timeline())
+                    .step(
+                            "save the cluster's data in " + folder,
+                            () -> Snapshots.on(cluster).save(folder));
             if (cluster.topology().vault()) {
                 cluster.vault().save(folder);
             }

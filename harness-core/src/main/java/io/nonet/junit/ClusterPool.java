@@ -157,8 +157,9 @@ final class ClusterPool implements AutoCloseable {
     void follow(TestRun run) {
         runs.removeIf(TestRun::isFinished);
         runs.add(run);
-        run.beforeEnd(cluster -> cost(cluster.name()).ifPresent(dollars -> new Story(run.timeline())
-                .measure("cost of the cluster so far", dollars.doubleValue(), "USD")));
+        run.beforeEnd(cluster -> cost(cluster.name())
+                .ifPresent(dollars ->
+                        new Story(run.timeline()).measure("cost of the cluster so far", dollars.doubleValue(), "USD")));
     }
 
     /** Whether it would reset a cluster for this request, and launch none. Only for the thread that borrows next. */

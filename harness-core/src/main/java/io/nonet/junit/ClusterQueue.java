@@ -73,8 +73,9 @@ final class ClusterQueue {
     /** A class holds its cluster from its set-up on, and JUnit knows nothing of that when it hands out its locks and threads. */
     private static boolean noTestCanGoOn() {
         Map<Thread, StackTraceElement[]> workers = new HashMap<>(Thread.getAllStackTraces());
-        workers.values().removeIf(stack -> Stream.of(stack)
-                .noneMatch(frame -> frame.getClassName().startsWith(JUNIT_WORKER)));
+        workers.values()
+                .removeIf(stack ->
+                        Stream.of(stack).noneMatch(frame -> frame.getClassName().startsWith(JUNIT_WORKER)));
         return workers.containsKey(Thread.currentThread())
                 && workers.entrySet().stream().allMatch(worker -> waitsForATest(worker.getKey(), worker.getValue()));
     }

@@ -62,8 +62,9 @@ final class FastVoterPromotion implements AutoCloseable {
                 .filter(RaftServer::voter)
                 .toList();
         List<NodeSpec> away = system.servers().stream()
-                .filter(server -> voters.stream().noneMatch(voter -> voter.address()
-                        .startsWith(Machine.of(cluster, server).address() + ":")))
+                .filter(server -> voters.stream()
+                        .noneMatch(voter -> voter.address()
+                                .startsWith(Machine.of(cluster, server).address() + ":")))
                 .toList();
         if (away.isEmpty()) {
             return;

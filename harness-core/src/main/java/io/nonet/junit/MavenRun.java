@@ -94,8 +94,9 @@ record MavenRun(Properties properties, Map<String, String> environment) {
 
     /** Without a fork, the plugin itself calls the test. */
     private static boolean isCalledBy(String plugin) {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .anyMatch(name -> name.startsWith(plugin)));
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.map(StackWalker.StackFrame::getClassName).anyMatch(name -> name.startsWith(plugin)));
     }
 
     /** Returns the module's name for {@code -pl}, which is empty unless a POM in a folder above it lists it. */

@@ -39,8 +39,9 @@ record TestProvider(Path folder, Supplier<Provisioner> connect) {
                             ClusterDirectory.of(folder, name).path().resolve("droplets.json")))
                     .findFirst();
             Path folder = ofDroplets.orElse(usual);
-            return new TestProvider(folder, () -> ClusterPlace.find(name, folder, environment, clock)
-                    .orElseGet(() -> {
+            return new TestProvider(
+                    folder,
+                    () -> ClusterPlace.find(name, folder, environment, clock).orElseGet(() -> {
                         if (ofDroplets.isPresent()) {
                             throw withoutAdapter("Cluster " + name + " is on DigitalOcean");
                         }
@@ -48,10 +49,14 @@ record TestProvider(Path folder, Supplier<Provisioner> connect) {
                     }));
         }
         return settings.cloud()
-                .map(cloud -> new TestProvider(project, () -> places().flatMap(place ->
-                                place.forTests(cloud, project, settings.properties(), environment, clock).stream())
-                        .findFirst()
-                        .orElseThrow(() -> withoutAdapter("nonet.on asks for DigitalOcean"))))
+                .map(cloud -> new TestProvider(
+                        project,
+                        () -> places().flatMap(place ->
+                                        place
+                                                .forTests(cloud, project, settings.properties(), environment, clock)
+                                                .stream())
+                                .findFirst()
+                                .orElseThrow(() -> withoutAdapter("nonet.on asks for DigitalOcean"))))
                 .orElse(new TestProvider(usual, settings::docker));
     }
 

@@ -468,13 +468,15 @@ final class NewestNomad {
     private static List<Object> payloads(NomadClient nomad) {
         List<Object> payloads = new ArrayList<>();
         EventStreamEnd end = nomad.events()
-                .open(EventFilter.all(), event -> Stream.of(
-                                event.deployment(),
-                                event.node(),
-                                event.job(),
-                                event.evaluation(),
-                                event.allocation().map(Allocation::name))
-                        .forEach(part -> part.ifPresent(payloads::add)))
+                .open(
+                        EventFilter.all(),
+                        event -> Stream.of(
+                                        event.deployment(),
+                                        event.node(),
+                                        event.job(),
+                                        event.evaluation(),
+                                        event.allocation().map(Allocation::name))
+                                .forEach(part -> part.ifPresent(payloads::add)))
                 .end()
                 .join();
         if (end.cause() != null) {

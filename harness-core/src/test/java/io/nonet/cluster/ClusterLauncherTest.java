@@ -78,8 +78,10 @@ class ClusterLauncherTest {
         List<String> told = new ArrayList<>();
 
         launcher.removeLeftovers(told::add);
-        assertThat(told).satisfiesExactly(line -> assertThat(line).contains("stuck", "in use"), line -> assertThat(line)
-                .contains("cluster killed"));
+        assertThat(told)
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("stuck", "in use"),
+                        line -> assertThat(line).contains("cluster killed"));
 
         provisioner.destroyed.clear();
         assertThatThrownBy(() -> launcher.launch(

@@ -22,9 +22,9 @@ class IdentityRenewalTest {
     @RegisterExtension
     static final TestingAgent AGENT = new TestingAgent();
 
-    private final IdentityRenewal renewal =
-            new IdentityRenewal(NEWER.nomadClients().subList(0, 1), any -> NomadClient.at(AGENT.base(), AGENT.tls())
-                    .agent());
+    private final IdentityRenewal renewal = new IdentityRenewal(
+            NEWER.nomadClients().subList(0, 1),
+            any -> NomadClient.at(AGENT.base(), AGENT.tls()).agent());
 
     @Test
     void asksOnceAndWaitsForAnotherIdentity() {

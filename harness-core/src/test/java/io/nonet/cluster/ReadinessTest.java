@@ -124,8 +124,11 @@ class ReadinessTest {
 
         assertThat(Readiness.autopilotProblems("Consul", TOPOLOGY.consulServers(), seen, server -> true))
                 .isEmpty();
-        assertThat(Readiness.autopilotProblems("Consul", TOPOLOGY.consulServers(), seen, server -> server.name()
-                        .equals("consul-1")))
+        assertThat(Readiness.autopilotProblems(
+                        "Consul",
+                        TOPOLOGY.consulServers(),
+                        seen,
+                        server -> server.name().equals("consul-1")))
                 .hasSize(1);
     }
 

@@ -132,9 +132,10 @@ class StoryTest {
                         () -> story.check("it is wet", () -> assertThat("dry").isEqualTo("wet")))
                 .isInstanceOf(AssertionError.class);
 
-        assertThat(failedChecks()).singleElement().satisfies(seen -> assertThat(
-                        seen.observation().actual())
-                .hasValueSatisfying(actual -> assertThat(actual).contains("dry")));
+        assertThat(failedChecks())
+                .singleElement()
+                .satisfies(seen -> assertThat(seen.observation().actual())
+                        .hasValueSatisfying(actual -> assertThat(actual).contains("dry")));
     }
 
     @Test

@@ -105,8 +105,9 @@ class RunFolderTest {
             for (Future<RunFolder> folder : threads.invokeAll(Collections.nCopies(20, create))) {
                 folders.add(folder.get().path().toRealPath());
             }
-            assertThat(folders).hasSize(20).allSatisfy(folder -> assertThat(folder)
-                    .isDirectory());
+            assertThat(folders)
+                    .hasSize(20)
+                    .allSatisfy(folder -> assertThat(folder).isDirectory());
             assertThat(RunFolder.latest(runs))
                     .hasValueSatisfying(latest -> assertThat(folders).contains(latest));
             assertThat(names(runs)).hasSize(22).contains("latest", ".gitignore");

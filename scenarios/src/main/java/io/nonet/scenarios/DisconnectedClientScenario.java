@@ -86,8 +86,11 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
     @DisplayName("Nomad replaces a lost task and stops the old one")
     void itsTaskIsLostAndReplaced() {
         disconnectClient(
-                "spread", "lost", Duration.ZERO, LOST_STOPPED, allocation -> assertThat(allocation.desiredStatus())
-                        .isEqualTo("stop"));
+                "spread",
+                "lost",
+                Duration.ZERO,
+                LOST_STOPPED,
+                allocation -> assertThat(allocation.desiredStatus()).isEqualTo("stop"));
     }
 
     @Test
@@ -119,9 +122,10 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
             long lostAt = now();
             premise("the fault took effect", cut::awaitEffect);
             replacement.awaited(
-                    "wait until its task runs on another client", "replacement-time", lostAt, () -> assertThat(
-                                    taskProcesses(others))
-                            .isEqualTo(EACH_ONCE));
+                    "wait until its task runs on another client",
+                    "replacement-time",
+                    lostAt,
+                    () -> assertThat(taskProcesses(others)).isEqualTo(EACH_ONCE));
             check(
                     "Nomad reports the old task as " + status,
                     await("the status of the old task", SOON),
@@ -131,9 +135,11 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
                     () -> assertThat(taskProcesses(List.of(client))).isEqualTo(numbers(Stream.of(oldTask))));
             heal(job, cut, afterLongSilence(stopped));
         }
-        check("Nomad wants each task to run once", () -> assertThat(numbers(job.allocations().stream()
-                        .filter(allocation -> allocation.desiredStatus().equals("run"))))
-                .isEqualTo(EACH_ONCE));
+        check(
+                "Nomad wants each task to run once",
+                () -> assertThat(numbers(job.allocations().stream()
+                                .filter(allocation -> allocation.desiredStatus().equals("run"))))
+                        .isEqualTo(EACH_ONCE));
         check("Nomad handled the " + status + " task correctly", () -> checkOldTask.accept(read(oldTask)));
         awaitReady();
     }

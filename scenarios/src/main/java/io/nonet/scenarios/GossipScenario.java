@@ -95,10 +95,11 @@ record GossipScenario(Cluster cluster, Story story) implements ClusterStory {
                 oldLeader -> {
                     checkAllStayAlive(system);
                     NodeSpec other = without(oldLeader, system.servers()).get(0);
-                    check("all servers still have a vote", () -> assertThat(
-                                    system.configuration(other).servers())
-                            .hasSameSizeAs(system.servers())
-                            .allMatch(RaftServer::voter));
+                    check(
+                            "all servers still have a vote",
+                            () -> assertThat(system.configuration(other).servers())
+                                    .hasSameSizeAs(system.servers())
+                                    .allMatch(RaftServer::voter));
                 });
     }
 

@@ -94,9 +94,10 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
 
     private RunningJob runOnEachMachine() {
         RunningJob job = run(shipped("spread"));
-        premise("a task runs on each machine", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(
-                        nodes(job))
-                .containsExactlyInAnyOrderElementsOf(names(clients())));
+        premise(
+                "a task runs on each machine",
+                await("running tasks", WorkloadSteps.GET_HEALTHY),
+                () -> assertThat(nodes(job)).containsExactlyInAnyOrderElementsOf(names(clients())));
         return job;
     }
 
@@ -133,10 +134,11 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
     private WriteTraffic checkGoesOn(RaftSteps raft, List<NodeSpec> others) {
         AgentSystem system = raft.system();
         String name = system.agent().title();
-        raft.recordLeader(step("wait until one of the other machines leads " + name, () -> await(
-                        "a leader of " + name, raft.electionTime().twice())
-                .pollInterval(RaftSteps.PRECISION)
-                .until(() -> system.leader(others), others::contains)));
+        raft.recordLeader(step(
+                "wait until one of the other machines leads " + name,
+                () -> await("a leader of " + name, raft.electionTime().twice())
+                        .pollInterval(RaftSteps.PRECISION)
+                        .until(() -> system.leader(others), others::contains)));
         long led = now();
         WriteTraffic traffic = raft.writeThrough(others, RaftSteps.CALL_TIMEOUT);
         try (traffic) {

@@ -72,17 +72,20 @@ record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory 
         List<NodeSpec> connected = List.of(leaderNow, removed);
         try (var cut = inject("cut the only other voter off at once", NetworkFault.drop(isolate(otherVoter)))) {
             premise("the fault took effect", cut::awaitEffect);
-            premise("only one of the two connected servers has a vote", () -> assertThat(
-                            names(system, leaderNow, RaftServer::voter))
-                    .containsExactlyInAnyOrder(leaderNow.name(), otherVoter.name()));
+            premise(
+                    "only one of the two connected servers has a vote",
+                    () -> assertThat(names(system, leaderNow, RaftServer::voter))
+                            .containsExactlyInAnyOrder(leaderNow.name(), otherVoter.name()));
             raft.checkNoLeader(connected);
             raft.checkNothingAcknowledged(connected);
             raft.checkNoLeader(system.servers());
             raft.healNetwork(cut);
         }
         awaitReady();
-        check("all servers have a vote again", () -> assertThat(names(system, raft.leader(), RaftServer::voter))
-                .hasSameSizeAs(system.servers()));
+        check(
+                "all servers have a vote again",
+                () -> assertThat(names(system, raft.leader(), RaftServer::voter))
+                        .hasSameSizeAs(system.servers()));
         raft.checkNoWriteLost(before, raft.writeForAWhile("after the faults"));
     }
 

@@ -60,8 +60,10 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
         cluster.timeline().keepSecret(List.of(token.secretId()));
         NomadClient deployer = cluster.nomad().withToken(token.secretId());
         step("run a job with it", () -> deployer.jobs().run(spec));
-        premise("the job runs", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(running(spec))
-                .hasSize(COUNT));
+        premise(
+                "the job runs",
+                await("running tasks", WorkloadSteps.GET_HEALTHY),
+                () -> assertThat(running(spec)).hasSize(COUNT));
         List<String> before = running(spec);
 
         step("delete the token", () -> cluster.nomad().acl().deleteToken(token.accessorId()));
@@ -73,8 +75,9 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
         check(
                 "it can no longer stop its job",
                 () -> requireForbidden(() -> deployer.jobs().stop(spec.id(), false)));
-        check("the same allocations still run", () -> assertThat(running(spec))
-                .containsExactlyInAnyOrderElementsOf(before));
+        check(
+                "the same allocations still run",
+                () -> assertThat(running(spec)).containsExactlyInAnyOrderElementsOf(before));
     }
 
     @Test
@@ -86,9 +89,10 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                 () -> requireForbidden(() -> cluster.consul().withToken("").kv().put("a", "b")));
         JobSpec old = webServers("old");
         RunningJob running = run(old);
-        premise("the first service is healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
-                        running.healthy())
-                .hasSize(2));
+        premise(
+                "the first service is healthy",
+                await("healthy instances", WorkloadSteps.GET_HEALTHY),
+                () -> assertThat(running.healthy()).hasSize(2));
         List<String> before = running(old);
 
         try (var traffic = ServiceTraffic.discovering(cluster, old.id())) {
@@ -96,20 +100,24 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
             long revoked = now();
             JobSpec fresh = webServers("new");
             run(fresh);
-            check("the tasks of a new job start", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(
-                            running(fresh))
-                    .hasSize(2));
+            check(
+                    "the tasks of a new job start",
+                    await("running tasks", WorkloadSteps.GET_HEALTHY),
+                    () -> assertThat(running(fresh)).hasSize(2));
             check(
                     "their clients log that Consul refuses them",
                     await("a refusal in the log", FORGOTTEN),
-                    () -> assertThat(clients()).anyMatch(client -> Machine.of(cluster, client)
-                            .log(Service.NOMAD, 50)
-                            .contains("ACL not found")));
-            check("their service is not in Consul", () -> assertThat(
-                            cluster.consul().catalog().service(fresh.id()))
-                    .isEmpty());
-            check("the first job's allocations still run", () -> assertThat(running(old))
-                    .containsExactlyInAnyOrderElementsOf(before));
+                    () -> assertThat(clients())
+                            .anyMatch(client -> Machine.of(cluster, client)
+                                    .log(Service.NOMAD, 50)
+                                    .contains("ACL not found")));
+            check(
+                    "their service is not in Consul",
+                    () -> assertThat(cluster.consul().catalog().service(fresh.id()))
+                            .isEmpty());
+            check(
+                    "the first job's allocations still run",
+                    () -> assertThat(running(old)).containsExactlyInAnyOrderElementsOf(before));
             check("its service is still in Consul, and answers every request", await("answers", SOON), () -> {
                 assertThat(cluster.consul().health().passing(old.id())).hasSize(2);
                 assertThat(traffic.answersSince(revoked))
@@ -132,11 +140,13 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                 .map(client -> TokenNames.inConsul(TokenNames.of(Agent.NOMAD, client)))
                 .toList();
         ConsulAcl acl = cluster.consul().acl();
-        step("delete the Consul tokens of Nomad's clients", () -> acl.tokens().forEach((accessor, name) -> {
-            if (names.contains(name)) {
-                acl.deleteToken(accessor);
-            }
-        }));
+        step(
+                "delete the Consul tokens of Nomad's clients",
+                () -> acl.tokens().forEach((accessor, name) -> {
+                    if (names.contains(name)) {
+                        acl.deleteToken(accessor);
+                    }
+                }));
         premise("each client's Consul agent refuses its token", await("refusals", FORGOTTEN), () -> {
             for (NodeSpec client : clients()) {
                 String probe =
@@ -168,7 +178,9 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
     }
 
     private static void requireForbidden(Runnable call) {
-        assertThatThrownBy(call::run).isInstanceOfSatisfying(ApiException.class, refusal -> assertThat(refusal.status())
-                .isEqualTo(FORBIDDEN));
+        assertThatThrownBy(call::run)
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refusal -> assertThat(refusal.status()).isEqualTo(FORBIDDEN));
     }
 }

@@ -63,8 +63,9 @@ final class RollingRestart implements ClusterStory {
             RunningJob web = workload.run("web", TASKS);
             Set<String> allocations = web.runningIds();
             Map<String, List<MachineProcess>> servers = webServers(raft);
-            raft.premise("each client runs one task of the job", () -> assertThat(servers.values())
-                    .allMatch(running -> running.size() == 1));
+            raft.premise(
+                    "each client runs one task of the job",
+                    () -> assertThat(servers.values()).allMatch(running -> running.size() == 1));
             try (var traffic = workload.askFor(web.id())) {
                 whileClientsWrite(raft, restartAll);
                 workload.enoughAnswers("at the end", traffic, raft.now());
@@ -125,10 +126,12 @@ final class RollingRestart implements ClusterStory {
      * lease, 500 ms, and a machine that is starting an agent may be that slow, especially while a follower is down.
      */
     void checkRestarted(NodeSpec node, Before before) {
-        step("wait until it answers", () -> await(node.name() + " answers", RaftSteps.RESTARTS_WITHIN)
-                .until(() -> system.answers(node)));
-        premise("the agent runs as a new process", () -> assertThat(process(node))
-                .isNotEqualTo(processes.get(node)));
+        step(
+                "wait until it answers",
+                () -> await(node.name() + " answers", RaftSteps.RESTARTS_WITHIN).until(() -> system.answers(node)));
+        premise(
+                "the agent runs as a new process",
+                () -> assertThat(process(node)).isNotEqualTo(processes.get(node)));
         Bound election = raft.electionTime();
         raft.awaitAgreedLeader(election);
         if (system.servers().contains(node)) {
@@ -137,10 +140,11 @@ final class RollingRestart implements ClusterStory {
         awaitReady();
         raft.awaitWrites("after the restart of " + node.name(), traffic, now());
         long term = system.raft(raft.leader()).term();
-        check("the restart caused at most one election", () -> assertThat(
-                        term - before.leader().term())
-                .as("new Raft terms")
-                .isLessThanOrEqualTo(ElectionBound.ROUNDS));
+        check(
+                "the restart caused at most one election",
+                () -> assertThat(term - before.leader().term())
+                        .as("new Raft terms")
+                        .isLessThanOrEqualTo(ElectionBound.ROUNDS));
         measure(
                 "time-without-acknowledged-writes",
                 traffic.gapsAfter(before.nanos(), USUAL_GAP),

@@ -29,8 +29,9 @@ record RollingRestartScenario(Cluster cluster, Story story) implements ClusterSt
 
     private void restart(RollingRestart rolling, NodeSpec node, NodeSpec leader) {
         RollingRestart.Before before = rolling.before(leader);
-        step("restart the agent of " + node.name() + (node.equals(leader) ? ", the leader" : ""), () -> operator()
-                .restart(node.name(), "nomad"));
+        step(
+                "restart the agent of " + node.name() + (node.equals(leader) ? ", the leader" : ""),
+                () -> operator().restart(node.name(), "nomad"));
         rolling.checkRestarted(node, before);
     }
 }

@@ -60,9 +60,11 @@ record RollingUpgradeScenario(Cluster cluster, Story story) implements ClusterSt
             assertThat(older).isNotEqualTo(newer);
             requireVersion(older, system);
         });
-        RollingRestart.underLoad(raft, rolling -> operator()
-                .reportingTo(new CheckEachAgent(raft, rolling, newer))
-                .upgrade(agent, newer));
+        RollingRestart.underLoad(
+                raft,
+                rolling -> operator()
+                        .reportingTo(new CheckEachAgent(raft, rolling, newer))
+                        .upgrade(agent, newer));
         check("all agents run version " + newer, () -> requireVersion(newer, system));
     }
 

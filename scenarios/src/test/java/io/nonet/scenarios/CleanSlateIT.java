@@ -172,8 +172,10 @@ class CleanSlateIT {
     @Order(6)
     void findsANewClusterInPlaceOfTheFaultyOne(Cluster cluster, Timeline timeline) {
         assertThat(cluster.name()).isNotEqualTo(sharedName);
-        assertThat(timeline.snapshot().values(Step.class)).singleElement().satisfies(step -> assertThat(step.error())
-                .hasValueSatisfying(error -> assertThat(error).contains("replaced", "did not close: f1")));
+        assertThat(timeline.snapshot().values(Step.class))
+                .singleElement()
+                .satisfies(step -> assertThat(step.error())
+                        .hasValueSatisfying(error -> assertThat(error).contains("replaced", "did not close: f1")));
     }
 
     @Test

@@ -231,9 +231,12 @@ class ExplainedFailureIT {
         void switchesNomadOff(Cluster cluster) {
             run(cluster, "default", "quiet", "", 32, "echo hello; exec sleep 600");
             NodeSpec node = cluster.leaders().nomad();
-            Polling.await("its output", LIMIT).until(() -> Machine.of(cluster, node)
-                    .exec(LIMIT, List.of("sh", "-c", "grep -q hello /var/lib/nomad/alloc/*/alloc/logs/app.stdout.0"))
-                    .succeeded());
+            Polling.await("its output", LIMIT)
+                    .until(() -> Machine.of(cluster, node)
+                            .exec(
+                                    LIMIT,
+                                    List.of("sh", "-c", "grep -q hello /var/lib/nomad/alloc/*/alloc/logs/app.stdout.0"))
+                            .succeeded());
             var unused = Chaos.on(cluster).kill(node, Agent.NOMAD);
 
             cluster.nomad().jobs().list();

@@ -77,9 +77,11 @@ class HistoryPageIT {
         WebElement band = browser.driver().findElement(By.cssSelector("#histories .marked-time"));
         int left = marked.stream().mapToInt(one -> one.getRect().getX()).min().orElseThrow();
         assertThat((double) band.getRect().getX()).isCloseTo(left, within(2.0));
-        assertThat(marked).allSatisfy(one -> assertThat(
-                        one.getRect().getX() + one.getRect().getWidth())
-                .isLessThanOrEqualTo(band.getRect().getX() + band.getRect().getWidth() + 2));
+        assertThat(marked)
+                .allSatisfy(
+                        one -> assertThat(one.getRect().getX() + one.getRect().getWidth())
+                                .isLessThanOrEqualTo(
+                                        band.getRect().getX() + band.getRect().getWidth() + 2));
     }
 
     @Test

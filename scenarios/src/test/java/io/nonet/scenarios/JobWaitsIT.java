@@ -182,12 +182,18 @@ class JobWaitsIT {
             });
             if (change.contains("crash")) {
                 // The wait has ended at the first crash. Another instance may start later, and runs until its own.
-                await("the crash of each instance", LIMIT).until(job::allocations, all -> all.stream()
-                        .filter(one -> one.jobVersion() == version(job))
-                        .allMatch(Allocation::isEnded));
+                await("the crash of each instance", LIMIT)
+                        .until(
+                                job::allocations,
+                                all -> all.stream()
+                                        .filter(one -> one.jobVersion() == version(job))
+                                        .allMatch(Allocation::isEnded));
             }
-            expect(expected.get(1), TaskEndedException.class, () -> assertThat(job.runningOn(job.anyClient(LIMIT)))
-                    .anyMatch(one -> one.jobVersion() == version(job)));
+            expect(
+                    expected.get(1),
+                    TaskEndedException.class,
+                    () -> assertThat(job.runningOn(job.anyClient(LIMIT)))
+                            .anyMatch(one -> one.jobVersion() == version(job)));
             expect(count[1], AssertionError.class, () -> {
                 if (lasts) {
                     assertThat(job).hasHealthyAllocations(instances);

@@ -59,8 +59,9 @@ class OfflineIT {
                             + name + "'";
             String address = shell(node, lookUp).stdout().split(" ", -1)[0];
             call(cluster, address, "open");
-            Polling.await("the calls of the control", LIMIT).untilAsserted(() -> assertThat(listener.log())
-                    .contains("/open-raw", "/open-docker", "/open-bridge", "/open-agent"));
+            Polling.await("the calls of the control", LIMIT)
+                    .untilAsserted(() -> assertThat(listener.log())
+                            .contains("/open-raw", "/open-docker", "/open-bridge", "/open-agent"));
             assertThat(shell(node, "docker pull " + address + ":" + PORT + "/a").stderr())
                     .doesNotContain("refused");
 

@@ -107,9 +107,10 @@ class OwnJobsIT {
                 """));
         Machine client = Machine.of(cluster, "nomad-client-0");
 
-        await("the task's settings", HEALTHY).untilAsserted(() -> assertThat(
-                        client.exec(SOON, List.of("cat", "/run/inherited")).stdout())
-                .isEqualTo("threads= slack=50000\n"));
+        await("the task's settings", HEALTHY)
+                .untilAsserted(() -> assertThat(client.exec(SOON, List.of("cat", "/run/inherited"))
+                                .stdout())
+                        .isEqualTo("threads= slack=50000\n"));
     }
 
     /** The image exists only on this computer, and its tag is latest. */
@@ -207,11 +208,12 @@ class OwnJobsIT {
                 """ + sleeper("exec sleep 100000")));
 
         awaitHealthy(warns, 1);
-        await("a result of the check", HEALTHY).untilAsserted(() -> assertThat(deaf.health())
-                .singleElement()
-                .extracting(AllocationHealth::toString)
-                .asString()
-                .contains("service deaf does not pass", "connection refused"));
+        await("a result of the check", HEALTHY)
+                .untilAsserted(() -> assertThat(deaf.health())
+                        .singleElement()
+                        .extracting(AllocationHealth::toString)
+                        .asString()
+                        .contains("service deaf does not pass", "connection refused"));
     }
 
     @Test

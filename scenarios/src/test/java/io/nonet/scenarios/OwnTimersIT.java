@@ -61,9 +61,10 @@ class OwnTimersIT {
         NodeSpec stopped = consul.leader();
         try (var stop = Chaos.on(cluster).inject(new ProcessFault(stopped, Service.CONSUL, Action.STOP))) {
             stop.awaitEffect();
-            Polling.await("a member that has left", READY_AGAIN).untilAsserted(() -> assertThat(
-                            cluster.consul().agent().members())
-                    .anyMatch(member -> member.name().equals(stopped.name()) && member.status() == MemberStatus.LEFT));
+            Polling.await("a member that has left", READY_AGAIN)
+                    .untilAsserted(() -> assertThat(cluster.consul().agent().members())
+                            .anyMatch(member ->
+                                    member.name().equals(stopped.name()) && member.status() == MemberStatus.LEFT));
             assertThat(consul.timers().raftMultiplier()).isEqualTo(3);
             assertThat(consul.timers().stabilization()).hasSeconds(4);
         }

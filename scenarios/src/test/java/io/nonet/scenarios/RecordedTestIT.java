@@ -223,8 +223,9 @@ class RecordedTestIT {
         @TestFactory
         List<DynamicTest> makesTests() {
             FOLDERS.put("makesTests", folder.path());
-            return List.of(dynamicTest("is aborted", Assumptions::abort), dynamicTest("fails", () -> assertThat("found")
-                    .isEqualTo("expected")));
+            return List.of(
+                    dynamicTest("is aborted", Assumptions::abort),
+                    dynamicTest("fails", () -> assertThat("found").isEqualTo("expected")));
         }
 
         @ParameterizedTest

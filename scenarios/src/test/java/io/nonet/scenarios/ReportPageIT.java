@@ -269,9 +269,10 @@ class ReportPageIT {
         List<WebElement> shown = rows.stream()
                 .filter(row -> row.getDomAttribute("hidden") == null)
                 .toList();
-        assertThat(shown).hasSizeBetween(2, rows.size() - 1).allSatisfy(row -> assertThat(
-                        Double.parseDouble(Objects.requireNonNull(row.getDomAttribute("data-t"))))
-                .isBetween(10.590, 20.591));
+        assertThat(shown)
+                .hasSizeBetween(2, rows.size() - 1)
+                .allSatisfy(row -> assertThat(Double.parseDouble(Objects.requireNonNull(row.getDomAttribute("data-t"))))
+                        .isBetween(10.590, 20.591));
         assertThat(driver.findElement(By.cssSelector("#rows tr.here.k-failure")).getText())
                 .contains(BROKEN);
         // The lanes show the ten seconds up to the end of the run, and the list of events has the focus.

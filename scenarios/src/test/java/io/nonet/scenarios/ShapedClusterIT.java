@@ -215,10 +215,11 @@ class ShapedClusterIT {
 
         try (Injection cut = Chaos.on(cluster).inject(NetworkFault.refuse(Partition.split(east, others)))) {
             cut.awaitEffect();
-            Polling.await("a datacenter that is down", Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                            cluster.nomad().nodes().current().stream().filter(NodeStub::isReady))
-                    .extracting(NodeStub::name)
-                    .containsExactly("west-0"));
+            Polling.await("a datacenter that is down", Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(
+                                    cluster.nomad().nodes().current().stream().filter(NodeStub::isReady))
+                            .extracting(NodeStub::name)
+                            .containsExactly("west-0"));
         }
     }
 
@@ -241,8 +242,9 @@ class ShapedClusterIT {
                         () -> ofAgent.kv().put("shop/level", "debug"),
                         () -> ofAgent.acl().tokens()))
                 .allSatisfy(call -> assertThatThrownBy(call::run)
-                        .isInstanceOfSatisfying(ApiException.class, refusal -> assertThat(refusal.status())
-                                .isEqualTo(403)));
+                        .isInstanceOfSatisfying(
+                                ApiException.class,
+                                refusal -> assertThat(refusal.status()).isEqualTo(403)));
         assertThat(shell(cluster, "core-0", "consul kv get shop/level").succeeded())
                 .isTrue();
         assertThat(shell(cluster, "core-0", "NOMAD_ALLOC_ID=1 consul kv get shop/level")

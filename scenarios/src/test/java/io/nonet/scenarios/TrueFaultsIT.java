@@ -98,9 +98,9 @@ class TrueFaultsIT {
     void anIsolatedMachineIsCutOffWithItsTasks(Cluster cluster) {
         RunningJob web = RunningJob.deploy(cluster, WEB);
         NodeSpec client = web.anyClient();
-        List<Supplier<Injections>> ways =
-                List.of(() -> new Injections(List.of(Chaos.on(cluster).isolate(client))), () -> Operator.on(cluster)
-                        .isolate(client.name()));
+        List<Supplier<Injections>> ways = List.of(
+                () -> new Injections(List.of(Chaos.on(cluster).isolate(client))),
+                () -> Operator.on(cluster).isolate(client.name()));
 
         for (Supplier<Injections> isolate : ways) {
             web.awaitHealthy();

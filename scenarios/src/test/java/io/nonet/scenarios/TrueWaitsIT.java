@@ -100,8 +100,9 @@ class TrueWaitsIT {
     void oneOfTwoTasksThatHasDoneItsWorkCounts(Cluster cluster) {
         String second = "task \"quick\" {\n driver = \"raw_exec\"\n config { command = \"true\" }\n }";
         RunningJob job = RunningJob.run(cluster, new ShellJob("two", BATCH, second, "exec sleep 4").file());
-        await("the quick task's end", LIMIT).until(() -> job.running().stream()
-                .anyMatch(one -> one.taskStates().get("quick").state().equals("dead")));
+        await("the quick task's end", LIMIT)
+                .until(() -> job.running().stream()
+                        .anyMatch(one -> one.taskStates().get("quick").state().equals("dead")));
 
         job.nomad().allocations().stop(job.running().get(0).id());
         job.awaitCompletion();
@@ -150,8 +151,9 @@ class TrueWaitsIT {
         assertThatIllegalArgumentException().isThrownBy(() -> job.update(file.file()));
         assertThatIllegalArgumentException().isThrownBy(() -> job.change(spec -> spec));
         assertThatIllegalArgumentException().isThrownBy(() -> job.scale(1));
-        assertThatIllegalArgumentException().isThrownBy(() -> cluster.leaders()
-                .awaitConsulOtherThan(cluster.leaders().nomad()));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() ->
+                        cluster.leaders().awaitConsulOtherThan(cluster.leaders().nomad()));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.leaders().awaitNomadOtherThan(cluster.node("follower:nomad")));
     }
@@ -213,9 +215,11 @@ class TrueWaitsIT {
     void myOwnLimitDoesNotHoldForAProgramThatIsMissing(Cluster cluster) {
         RunningJob job = RunningJob.run(
                 cluster,
-                new ShellJob("missing", QUICK, "", SLEEP).file().parse(cluster).with(json -> json.withObject(
-                                "/TaskGroups/0/Tasks/0/Config")
-                        .put("command", "nowhere")));
+                new ShellJob("missing", QUICK, "", SLEEP)
+                        .file()
+                        .parse(cluster)
+                        .with(json ->
+                                json.withObject("/TaskGroups/0/Tasks/0/Config").put("command", "nowhere")));
 
         assertThatThrownBy(() -> job.awaitHealthy(LIMIT)).isInstanceOf(TaskEndedException.class);
     }

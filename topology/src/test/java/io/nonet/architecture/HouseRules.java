@@ -29,9 +29,9 @@ import org.jspecify.annotations.NullMarked;
 /** Architecture rules for all modules. Each module includes them with {@code ArchTests.in(HouseRules.class)} and adds its own. */
 public final class HouseRules {
     /** The classes that start a trial or a dry run. */
-    public static final DescribedPredicate<JavaClass> TRIAL_FACADE =
-            describe("are the facade of a trial", type -> type.getName()
-                    .matches("io\\.nonet\\.scenarios\\.trial\\.(Trial|internal\\.DryRun)(\\$.*)?"));
+    public static final DescribedPredicate<JavaClass> TRIAL_FACADE = describe(
+            "are the facade of a trial",
+            type -> type.getName().matches("io\\.nonet\\.scenarios\\.trial\\.(Trial|internal\\.DryRun)(\\$.*)?"));
 
     private static final DescribedPredicate<JavaClass> CHECKER = JavaClass.Predicates.resideInAnyPackage(
             "io.nonet.trial..", "io.nonet.scenarios.trial..", "io.nonet.pipeline..");
@@ -158,8 +158,9 @@ public final class HouseRules {
     /** For modules whose warnings stand beside a verdict. {@code Notes} takes the type of each, which says whether it is a gap. */
     public static final ArchRule eachNoteHasAType = noClasses()
             .should()
-            .accessTargetWhere(
-                    DescribedPredicate.describe("it is a warning without a type", access -> access.getTarget()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it is a warning without a type",
+                    access -> access.getTarget()
                             .getFullName()
                             .matches(".*\\.(Story\\.warn|Observation\\$Step\\.warning)\\(.*")));
 

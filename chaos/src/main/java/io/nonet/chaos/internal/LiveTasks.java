@@ -54,9 +54,10 @@ public record LiveTasks(String node, Set<String> lines) {
 
     /** Cuts a machine's power, and keeps which tasks that has ended. Nomad never learns whether they had done their work. */
     public static void cutPower(Cluster cluster, Machine machine) {
-        machine.cutPower(COMMAND).ifPresent(output -> AT_POWER_CUTS
-                .computeIfAbsent(cluster, any -> new CopyOnWriteArrayList<>())
-                .add(read(machine, output)));
+        machine.cutPower(COMMAND)
+                .ifPresent(output -> AT_POWER_CUTS
+                        .computeIfAbsent(cluster, any -> new CopyOnWriteArrayList<>())
+                        .add(read(machine, output)));
     }
 
     /** What ran on a node at each power cut by this process, oldest first. */

@@ -27,7 +27,9 @@ public final class ProgramImage {
     /** Gives each client's Docker engine an image with these programs and other files, by their paths or patterns. Keeps one that is up to date. */
     public static void load(Cluster cluster, String image, String... programs) {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
-        Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> Machine.of(cluster, client)
-                .run(Duration.ofMinutes(3), "cannot make the image " + image, command));
+        Parallel.forEach(
+                cluster.topology().nomadClients(Driver.DOCKER),
+                client -> Machine.of(cluster, client)
+                        .run(Duration.ofMinutes(3), "cannot make the image " + image, command));
     }
 }

@@ -445,12 +445,11 @@ public final class LinkControl {
     }
 
     private String dropRule(LinkFault fault, String side, String peer) {
-        String ports =
-                switch (fault.scope().services()) {
-                    case ALL -> "meta l4proto udp";
-                    case CONSUL -> "udp dport " + Port.CONSUL_SERF.number();
-                    case NOMAD -> "udp dport " + Port.NOMAD_SERF.number();
-                };
+        String ports = switch (fault.scope().services()) {
+            case ALL -> "meta l4proto udp";
+            case CONSUL -> "udp dport " + Port.CONSUL_SERF.number();
+            case NOMAD -> "udp dport " + Port.NOMAD_SERF.number();
+        };
         // The kernel accepts no share of 100 %.
         String share = fault.effect() instanceof Effect.Loss loss && loss.percent() < 100
                 ? " numgen random mod 100 < " + loss.percent()
@@ -465,9 +464,10 @@ public final class LinkControl {
                 .thenComparing(Link::port));
         for (LinkFault fault : faults) {
             if (fault.hitsUdp() && fault.effect() instanceof Latency latency) {
-                fault.gossipLinks(cluster.topology()).forEach(link -> latencies
-                        .computeIfAbsent(link, unknown -> new ArrayList<>())
-                        .add(latency));
+                fault.gossipLinks(cluster.topology())
+                        .forEach(link -> latencies
+                                .computeIfAbsent(link, unknown -> new ArrayList<>())
+                                .add(latency));
             }
         }
         latencies.forEach((link, all) -> {

@@ -133,12 +133,11 @@ record Probe(Link link, Method method, int size) {
         // The way to a distant machine is no part of the link.
         Duration way = machine.roundTrip();
         int millis = (int) limit.plus(way).toMillis();
-        URI address =
-                switch (link.port()) {
-                    case CONSUL_HTTPS -> machine.consul();
-                    case VAULT_HTTPS -> machine.vault();
-                    default -> machine.nomad().orElseThrow();
-                };
+        URI address = switch (link.port()) {
+            case CONSUL_HTTPS -> machine.consul();
+            case VAULT_HTTPS -> machine.vault();
+            default -> machine.nomad().orElseThrow();
+        };
         boolean awaitsClose = method == Method.CLOSE;
         byte[] request = awaitsClose ? INVALID : tlsHello(size);
         long sent = cluster.timeline().nanos();

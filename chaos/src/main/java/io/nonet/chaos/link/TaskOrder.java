@@ -220,8 +220,9 @@ public final class TaskOrder {
     public void install() {
         Map<Machine, ObjectNode> orders = orders("", Outsider::probed);
         // A token needs a leader of Nomad, which a partition does not.
-        traffic.install(List.copyOf(orders.keySet()), orders.values().stream().anyMatch(order -> !order.path("calls")
-                .isEmpty()));
+        traffic.install(
+                List.copyOf(orders.keySet()),
+                orders.values().stream().anyMatch(order -> !order.path("calls").isEmpty()));
     }
 
     public void apply(String id) {

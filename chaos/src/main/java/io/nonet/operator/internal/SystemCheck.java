@@ -160,9 +160,10 @@ public final class SystemCheck {
         agents.forEach((node, agent) -> {
             // It is not a client's fault that no server tells about it.
             if (!(noServerAnswers && agent.status().equals(UNKNOWN))) {
-                problem(node, agent.status(), leader).ifPresent(problem -> byProblem
-                        .computeIfAbsent(problem, any -> new ArrayList<>())
-                        .add(node));
+                problem(node, agent.status(), leader)
+                        .ifPresent(problem -> byProblem
+                                .computeIfAbsent(problem, any -> new ArrayList<>())
+                                .add(node));
             }
         });
         List<String> problems = new ArrayList<>();

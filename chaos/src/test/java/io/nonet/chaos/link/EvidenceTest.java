@@ -42,9 +42,10 @@ class EvidenceTest {
         Map<Probe, Predicate<Result>> expected =
                 evidence(LinkFault.refuse(Partition.oneWay(List.of("consul-0"), List.of("consul-1"))));
 
-        assertThat(expected.keySet()).filteredOn(Probe::tcp).hasSize(2).allMatch(target -> target.link()
-                .from()
-                .equals("consul-0"));
+        assertThat(expected.keySet())
+                .filteredOn(Probe::tcp)
+                .hasSize(2)
+                .allMatch(target -> target.link().from().equals("consul-0"));
         Predicate<Result> tcp = expectation(expected, hello(Port.CONSUL_RPC));
         assertThat(tcp.test(REFUSED)).isTrue();
         assertThat(tcp.test(SILENT)).isFalse();

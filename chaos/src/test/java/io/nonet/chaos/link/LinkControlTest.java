@@ -50,8 +50,10 @@ class LinkControlTest {
     @Test
     void withoutFaultsEveryProxyIsEnabledAndHasNoToxics() {
         assertThat(states(Map.of()).values()).hasSize(9).allSatisfy(node -> {
-            assertThat(node.proxies()).isNotEmpty().allMatch(Proxy::enabled).allMatch(proxy -> proxy.toxics()
-                    .isEmpty());
+            assertThat(node.proxies())
+                    .isNotEmpty()
+                    .allMatch(Proxy::enabled)
+                    .allMatch(proxy -> proxy.toxics().isEmpty());
             assertThat(node.outgoing()).isEmpty();
             assertThat(node.incoming()).isEmpty();
         });
@@ -120,8 +122,9 @@ class LinkControlTest {
 
         Map<String, NodeState> states = states(Map.of("f1", new LinkFault(between, nomadsUdp, new Effect.Loss(30))));
 
-        assertThat(states.values()).allSatisfy(node -> assertThat(node.proxies())
-                .allMatch(proxy -> proxy.toxics().isEmpty()));
+        assertThat(states.values())
+                .allSatisfy(node -> assertThat(node.proxies())
+                        .allMatch(proxy -> proxy.toxics().isEmpty()));
         assertThat(node(states, "nomad-server-0").outgoing())
                 .containsExactly("ip daddr 10.1.1.5 udp dport 4648 numgen random mod 100 < 30 drop");
     }
@@ -178,16 +181,18 @@ class LinkControlTest {
         Set<Way> ways =
                 Partition.isolate(Topology.nineNodes(), "nomad-server-1").ways();
 
-        assertThat(LinkControl.droppingNodes(ways)).hasSize(ways.size()).allSatisfy((way, node) -> assertThat(node)
-                .isEqualTo("nomad-server-1"));
+        assertThat(LinkControl.droppingNodes(ways))
+                .hasSize(ways.size())
+                .allSatisfy((way, node) -> assertThat(node).isEqualTo("nomad-server-1"));
     }
 
     @Test
     void theSenderOrReceiverDropsDatagrams() {
         Set<Way> ways = Partition.halves(List.of("a", "b", "c", "d", "e")).ways();
 
-        assertThat(LinkControl.droppingNodes(ways)).hasSize(ways.size()).allSatisfy((way, node) -> assertThat(node)
-                .isIn(way.from(), way.to()));
+        assertThat(LinkControl.droppingNodes(ways))
+                .hasSize(ways.size())
+                .allSatisfy((way, node) -> assertThat(node).isIn(way.from(), way.to()));
         assertThat(Set.copyOf(LinkControl.droppingNodes(ways).values())).containsExactlyInAnyOrder("a", "b");
     }
 

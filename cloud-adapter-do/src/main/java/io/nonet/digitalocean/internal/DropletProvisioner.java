@@ -304,9 +304,10 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     /** Lets a cluster of {@code nonet up} outlive this process, until it expires. Does nothing for other clusters. */
     @Override
     public void keep(String cluster) {
-        state(cluster).read().filter(known -> known.lease().detached()).ifPresent(known -> account()
-                .reapers()
-                .ifPresent(reapers -> reapers.detach(known.run())));
+        state(cluster)
+                .read()
+                .filter(known -> known.lease().detached())
+                .ifPresent(known -> account().reapers().ifPresent(reapers -> reapers.detach(known.run())));
     }
 
     /**
@@ -489,8 +490,9 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
 
     private Stream<RunEnd> ownEnds() {
         Stream<RunEnd> ofUser = account().reapers().stream().flatMap(reapers -> reapers.all().stream());
-        return Stream.concat(LocalState.ends(project()).stream(), ofUser.filter(end -> end.project()
-                .equals(project())));
+        return Stream.concat(
+                LocalState.ends(project()).stream(),
+                ofUser.filter(end -> end.project().equals(project())));
     }
 
     /** The price of a cluster, such as {@code $0.10716 an hour}; empty if it has no local state. */

@@ -186,8 +186,9 @@ class FaultMatrixTest {
     void waitsUntilTheFirewallProtectsEveryDroplet() {
         try (TestingAccount account = new TestingAccount(FakeBehavior.sluggish(), journals)) {
             TestingAccount.up(account.here(), account.plan());
-            assertThat(account.fake.served()).last().satisfies(call -> assertThat(call.target())
-                    .startsWith("/v2/firewalls/"));
+            assertThat(account.fake.served())
+                    .last()
+                    .satisfies(call -> assertThat(call.target()).startsWith("/v2/firewalls/"));
             assertThat(account.unprotected()).isZero();
         }
     }

@@ -171,8 +171,9 @@ class UpAndDownTest {
         TestingAccount.up(ocean, one);
         TestingAccount.up(ocean, other);
         ocean.down(one.run());
-        assertThat(ocean.runs()).singleElement().satisfies(left -> assertThat(left.droplets())
-                .hasSize(9));
+        assertThat(ocean.runs())
+                .singleElement()
+                .satisfies(left -> assertThat(left.droplets()).hasSize(9));
         ocean.down(other.run());
         account.assertNothingLeft("both are removed");
     }
@@ -255,11 +256,13 @@ class UpAndDownTest {
             return target.send(call);
         });
         ocean.down(one.run());
-        assertThat(account.here().runs()).singleElement().satisfies(left -> assertThat(left.droplets())
-                .hasSize(9)
-                .allSatisfy(droplet -> assertThat(droplet.tags())
-                        .hasSize(4)
-                        .contains(RunId.COMMON_TAG, other.run().tag())));
+        assertThat(account.here().runs())
+                .singleElement()
+                .satisfies(left -> assertThat(left.droplets())
+                        .hasSize(9)
+                        .allSatisfy(droplet -> assertThat(droplet.tags())
+                                .hasSize(4)
+                                .contains(RunId.COMMON_TAG, other.run().tag())));
     }
 
     @Test
@@ -337,8 +340,10 @@ class UpAndDownTest {
         Set<String> others = account.fake.everything();
         DigitalOcean ocean = account.through(losingTheFirstAnswerWithDroplets(account.fake.directly()));
         List<NodeDroplet> droplets = TestingAccount.up(ocean, plan);
-        assertThat(droplets).hasSize(9).allSatisfy(droplet -> assertThat(others)
-                .doesNotContain("droplet " + droplet.node().name() + " " + droplet.id()));
+        assertThat(droplets)
+                .hasSize(9)
+                .allSatisfy(droplet -> assertThat(others)
+                        .doesNotContain("droplet " + droplet.node().name() + " " + droplet.id()));
         assertThat(account.fake.dropletsCreated()).isEqualTo(9);
         assertThat(account.fake.everything()).containsAll(others);
     }
@@ -353,8 +358,9 @@ class UpAndDownTest {
         assertThat(TestingAccount.up(ocean, account.plan())).hasSize(9);
         assertThat(account.ourDroplets()).isEqualTo(9);
         assertThat(account.fake.served()).noneMatch(call -> call.method().equals("DELETE"));
-        assertThat(ocean.runs()).singleElement().satisfies(found -> assertThat(found.droplets())
-                .hasSize(9));
+        assertThat(ocean.runs())
+                .singleElement()
+                .satisfies(found -> assertThat(found.droplets()).hasSize(9));
     }
 
     private static Reply withFirstDropletTwice(Reply reply) throws IOException {

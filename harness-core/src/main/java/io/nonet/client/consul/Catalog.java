@@ -57,8 +57,10 @@ public final class Catalog {
     private static Map<String, List<String>> services(ApiAnswer answer) {
         // Not mapOf, which would leave out a service whose tags are null.
         return answer.as(ObjectNode.class).properties().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, service -> valuesOf(service.getValue())
-                        .map(JsonNode::asText)
-                        .toList()));
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey,
+                        service -> valuesOf(service.getValue())
+                                .map(JsonNode::asText)
+                                .toList()));
     }
 }

@@ -46,14 +46,16 @@ public final class ClusterClients {
     public ConsulClient consul(String node) {
         ClusterParts.of(cluster).requireConsul();
         return consul.computeIfAbsent(
-                node, key -> ConsulClient.atFirstOf(() -> addresses(key, Agent.CONSUL), credentials.tls())
+                node,
+                key -> ConsulClient.atFirstOf(() -> addresses(key, Agent.CONSUL), credentials.tls())
                         .withToken(credentials.operatorToken(Agent.CONSUL).orElse(""))
                         .reportingMissingFields(() -> version(key, Agent.CONSUL), this::recordIncomplete));
     }
 
     public NomadClient nomad(String node) {
         return nomad.computeIfAbsent(
-                node, key -> NomadClient.atFirstOf(() -> addresses(key, Agent.NOMAD), credentials.tls())
+                node,
+                key -> NomadClient.atFirstOf(() -> addresses(key, Agent.NOMAD), credentials.tls())
                         .withToken(credentials.operatorToken(Agent.NOMAD).orElse(""))
                         .reportingMissingFields(() -> version(key, Agent.NOMAD), this::recordIncomplete));
     }

@@ -33,9 +33,10 @@ public final class LaunchedTopology {
     public static Optional<Topology> read(Path run) {
         try {
             Saved saved = JSON.readValue(run.resolve(FILE).toFile(), Saved.class);
-            return TopologyText.read(saved.name(), saved.topology(), List.of()).map(topology -> topology.toBuilder()
-                    .configuration(saved.configuration().toArray(ConfigurationFile[]::new))
-                    .build());
+            return TopologyText.read(saved.name(), saved.topology(), List.of())
+                    .map(topology -> topology.toBuilder()
+                            .configuration(saved.configuration().toArray(ConfigurationFile[]::new))
+                            .build());
         } catch (IOException e) {
             return Optional.empty();
         }

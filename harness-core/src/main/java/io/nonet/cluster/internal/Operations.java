@@ -289,9 +289,11 @@ public final class Operations {
 
     /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */
     public void awaitVotes() {
-        Parallel.forEach(AgentSystem.all(cluster), system -> procedure
-                .lastProblem(forAVote(system), () -> missingVote(system), () -> false)
-                .ifPresent(procedure::warn));
+        Parallel.forEach(
+                AgentSystem.all(cluster),
+                system -> procedure
+                        .lastProblem(forAVote(system), () -> missingVote(system), () -> false)
+                        .ifPresent(procedure::warn));
     }
 
     private Optional<String> missingVote(AgentSystem system) {

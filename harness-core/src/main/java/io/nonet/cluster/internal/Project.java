@@ -68,10 +68,12 @@ public record Project(Path folder) {
                         .name());
             } catch (TopologyFileException e) {
                 // A typing error in another line must not make nonet down remove another cluster.
-                return NAME_LINE.matcher(text).results().findFirst().map(line -> Topology.builder()
-                        .name(line.group(1))
-                        .build()
-                        .name());
+                return NAME_LINE
+                        .matcher(text)
+                        .results()
+                        .findFirst()
+                        .map(line ->
+                                Topology.builder().name(line.group(1)).build().name());
             }
         } catch (IOException | TopologyException e) {
             return Optional.empty();
@@ -186,15 +188,16 @@ public record Project(Path folder) {
      * @throws EnvironmentUnusableException if it is another project's
      */
     public Optional<ProvisionedCluster> findToRemove(Provisioner provisioner, String name) {
-        return find(provisioner, name).or(() -> provisioner.find(name).map(other -> {
-            boolean isOfATest = other.lease().filter(Lease::detached).isEmpty() && !isDefault(name);
-            if (!isOfATest && !hasLostItsProject(other)) {
-                throw new EnvironmentUnusableException(
-                        ownerOf(other) + " Nothing was removed.",
-                        "Check the name and your folder; nonet list shows the folder of each cluster.");
-            }
-            return other;
-        }));
+        return find(provisioner, name)
+                .or(() -> provisioner.find(name).map(other -> {
+                    boolean isOfATest = other.lease().filter(Lease::detached).isEmpty() && !isDefault(name);
+                    if (!isOfATest && !hasLostItsProject(other)) {
+                        throw new EnvironmentUnusableException(
+                                ownerOf(other) + " Nothing was removed.",
+                                "Check the name and your folder; nonet list shows the folder of each cluster.");
+                    }
+                    return other;
+                }));
     }
 
     /** Whether the folder from which it was launched was deleted or moved. */

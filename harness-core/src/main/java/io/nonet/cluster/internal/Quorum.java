@@ -60,11 +60,15 @@ public record Quorum(String system, List<String> servers, List<String> voters, M
         if (!quorum.holds()) {
             return false;
         }
-        Map<RaftServer, Optional<String>> wiped = Parallel.byItem(peers, peer -> system.serverAt(peer.address())
-                .filter(server -> quorum.reached.containsKey(server.name()))
-                .filter(server -> hasAnotherId(
-                        peer, server.name(), ask(() -> system.members(server, system.shortLimit(server)), List.of())))
-                .map(NodeSpec::name));
+        Map<RaftServer, Optional<String>> wiped = Parallel.byItem(
+                peers,
+                peer -> system.serverAt(peer.address())
+                        .filter(server -> quorum.reached.containsKey(server.name()))
+                        .filter(server -> hasAnotherId(
+                                peer,
+                                server.name(),
+                                ask(() -> system.members(server, system.shortLimit(server)), List.of())))
+                        .map(NodeSpec::name));
         return quorum.holdsWithout(
                 wiped.values().stream().flatMap(Optional::stream).collect(Collectors.toSet()));
     }

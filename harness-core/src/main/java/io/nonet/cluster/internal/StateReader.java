@@ -118,14 +118,17 @@ final class StateReader {
             gaps.add("Nomad's clients, jobs and task events: no server responds");
             return;
         }
-        Parallel.forEach(List.of("nodes", "deployments", "evaluations", "allocations"), list -> attempt(
-                        "Nomad's " + list, () -> api(nomad, server.get())
-                                .get("/v1/" + list)
-                                .query("namespace", "*")
-                                .flag("stale")
-                                .send()
-                                .as(JsonNode.class))
-                .ifPresent(json -> lists.put(list, json)));
+        Parallel.forEach(
+                List.of("nodes", "deployments", "evaluations", "allocations"),
+                list -> attempt(
+                                "Nomad's " + list,
+                                () -> api(nomad, server.get())
+                                        .get("/v1/" + list)
+                                        .query("namespace", "*")
+                                        .flag("stale")
+                                        .send()
+                                        .as(JsonNode.class))
+                        .ifPresent(json -> lists.put(list, json)));
         List<Allocation> running = listed("allocations", Allocation.class).stream()
                 .map(Scoped::value)
                 .filter(allocation -> !allocation.isEnded())
@@ -144,20 +147,23 @@ final class StateReader {
             gaps.add(what + ": only those of the newest " + MOST_CHECKED_PER_CLIENT + " allocations were read");
         }
         attempt(what, () -> {
-            own.stream().limit(MOST_CHECKED_PER_CLIENT).forEach(allocation -> api(nomad, client)
-                    .get("/v1/client/allocation/{allocation}/checks", allocation.id())
-                    .flag("stale")
-                    .find(JsonNode.class)
-                    .stream()
-                    .flatMap(json -> valuesOf(json).map(check -> Json.convert(check, AllocationCheck.class)))
-                    .filter(check -> !check.status().equals("success"))
-                    .forEach(check -> checks.add(new FailingCheck(
-                            check.check(),
-                            check.service(),
-                            client.name(),
-                            check.status(),
-                            (check.statusCode() == 0 ? "" : "HTTP " + check.statusCode() + ": ") + check.output(),
-                            allocation.id()))));
+            own.stream()
+                    .limit(MOST_CHECKED_PER_CLIENT)
+                    .forEach(allocation -> api(nomad, client)
+                            .get("/v1/client/allocation/{allocation}/checks", allocation.id())
+                            .flag("stale")
+                            .find(JsonNode.class)
+                            .stream()
+                            .flatMap(json -> valuesOf(json).map(check -> Json.convert(check, AllocationCheck.class)))
+                            .filter(check -> !check.status().equals("success"))
+                            .forEach(check -> checks.add(new FailingCheck(
+                                    check.check(),
+                                    check.service(),
+                                    client.name(),
+                                    check.status(),
+                                    (check.statusCode() == 0 ? "" : "HTTP " + check.statusCode() + ": ")
+                                            + check.output(),
+                                    allocation.id()))));
             return true;
         });
     }
@@ -169,12 +175,15 @@ final class StateReader {
     private void readConsul(AgentSystem consul) {
         Set<String> responding = ConcurrentHashMap.newKeySet();
         List<HealthCheck> inCatalog = new ArrayList<>();
-        Runnable readAgents = () -> Parallel.forEach(consul.agents(), node -> attempt(
-                        "Consul's checks on " + node.name(), () -> failing(api(consul, node), "/v1/agent/checks"))
-                .ifPresent(own -> {
-                    responding.add(node.name());
-                    own.forEach(check -> checks.add(FailingCheck.of(check)));
-                }));
+        Runnable readAgents = () -> Parallel.forEach(
+                consul.agents(),
+                node -> attempt(
+                                "Consul's checks on " + node.name(),
+                                () -> failing(api(consul, node), "/v1/agent/checks"))
+                        .ifPresent(own -> {
+                            responding.add(node.name());
+                            own.forEach(check -> checks.add(FailingCheck.of(check)));
+                        }));
         Runnable readCatalog = () -> bestServer(consul)
                 .flatMap(server -> attempt(
                         "Consul's catalog",
@@ -202,9 +211,11 @@ final class StateReader {
 
     /** A field that a version lacks is empty here. The clients' own calls would refuse the whole list. */
     private <T> List<Scoped<T>> listed(String list, Class<T> type) {
-        return attempt("Nomad's " + list, () -> valuesOf(lists.getOrDefault(list, Json.object()))
-                        .map(json -> new Scoped<>(json.path("Namespace").asText(), Json.convert(json, type)))
-                        .toList())
+        return attempt(
+                        "Nomad's " + list,
+                        () -> valuesOf(lists.getOrDefault(list, Json.object()))
+                                .map(json -> new Scoped<>(json.path("Namespace").asText(), Json.convert(json, type)))
+                                .toList())
                 .orElse(List.of());
     }
 

@@ -23,7 +23,9 @@ public final class TaskTokens {
                         "key_prefix \"" + prefix + "\" { policy = \"write\" }")
                 .secretId();
         timeline.keepSecret(List.of(secret));
-        return job.with(json -> json.path("TaskGroups").forEach(group -> group.path("Tasks")
-                .forEach(task -> ((ObjectNode) task).withObjectProperty("Env").put("CONSUL_HTTP_TOKEN", secret))));
+        return job.with(json -> json.path("TaskGroups")
+                .forEach(group -> group.path("Tasks")
+                        .forEach(task ->
+                                ((ObjectNode) task).withObjectProperty("Env").put("CONSUL_HTTP_TOKEN", secret))));
     }
 }

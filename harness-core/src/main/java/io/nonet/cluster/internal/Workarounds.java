@@ -41,8 +41,10 @@ public record Workarounds(Topology topology, NomadClient nomad) {
             if (isSkipped
                     && !job.stop()
                     && !own.jobs().history(job.id()).allocations().isEmpty()) {
-                Repair.perform(timeline, "have Nomad evaluate job " + job.id(), () -> own.jobs()
-                        .evaluate(job.id()));
+                Repair.perform(
+                        timeline,
+                        "have Nomad evaluate job " + job.id(),
+                        () -> own.jobs().evaluate(job.id()));
             }
         }
     }

@@ -97,8 +97,12 @@ public final class BrowserContainer implements AutoCloseable {
                 .withPortBindings(new PortBinding(Ports.Binding.bindIp(LOOPBACK), gate))
                 .withCapDrop(Capability.ALL)
                 .withSecurityOpts(List.of("no-new-privileges", "seccomp=" + SECCOMP_PROFILE));
-        var container = SideContainer.create(docker, cluster, name, IMAGE, creating -> creating.withExposedPorts(gate)
-                .withHostConfig(host));
+        var container = SideContainer.create(
+                docker,
+                cluster,
+                name,
+                IMAGE,
+                creating -> creating.withExposedPorts(gate).withHostConfig(host));
         BrowserContainer browser =
                 new BrowserContainer(docker, container, UUID.randomUUID().toString());
         List<MachineFile> all = new ArrayList<>(files);

@@ -248,8 +248,10 @@ record ClusterResources(
      * @throws EnvironmentUnusableException if a cgroup cannot be removed in time
      */
     private void removeHostCgroups(DockerClient docker, String image) {
-        try (TemporaryContainer container =
-                TemporaryContainer.create(docker, image, settings -> settings.withEntrypoint(
+        try (TemporaryContainer container = TemporaryContainer.create(
+                docker,
+                image,
+                settings -> settings.withEntrypoint(
                                 "sh", "-c", REMOVE_CGROUPS, cluster, Integer.toString(CGROUPS_SECONDS / 2))
                         .withLabels(Map.of(Labels.CLUSTER, cluster))
                         .withHostConfig(HostConfig.newHostConfig()

@@ -75,10 +75,12 @@ record MachineContainer(
     /** @param withheld the capabilities that the engine cannot grant */
     void create(List<String> withheld) {
         try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.name(topology.versions(node)))) {
-            volumes().keySet().forEach(volume -> docker.createVolumeCmd()
-                    .withName(volume)
-                    .withLabels(labels)
-                    .exec());
+            volumes()
+                    .keySet()
+                    .forEach(volume -> docker.createVolumeCmd()
+                            .withName(volume)
+                            .withLabels(labels)
+                            .exec());
             create.withName(name())
                     .withHostName(node.name())
                     .withIpv4Address(address)

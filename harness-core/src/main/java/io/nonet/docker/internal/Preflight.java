@@ -267,8 +267,9 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                     .exec()
                     .getOptions()
                     .getOrDefault("com.docker.network.bridge.name", "docker0");
-            return Files.readString(root.resolve("proc/net/dev")).lines().anyMatch(line -> line.strip()
-                    .startsWith(bridge + ":"));
+            return Files.readString(root.resolve("proc/net/dev"))
+                    .lines()
+                    .anyMatch(line -> line.strip().startsWith(bridge + ":"));
         } catch (NotFoundException | IOException e) {
             // Unknown: the engine has no default bridge, or this host does not run Linux.
             return true;
@@ -433,9 +434,10 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         Topology usual = Topology.nineNodes();
         NodeSpec client = usual.nomadClients().get(0);
         HostConfig host = MachineContainer.rights(usual, client).withNetworkMode("none");
-        try (TemporaryContainer container =
-                TemporaryContainer.create(docker, image, settings -> settings.withEntrypoint("sh", "-c", PROBE)
-                        .withHostConfig(host))) {
+        try (TemporaryContainer container = TemporaryContainer.create(
+                docker,
+                image,
+                settings -> settings.withEntrypoint("sh", "-c", PROBE).withHostConfig(host))) {
             container.run(30);
             printed = ContainerOutput.log(docker, container.id()).lines().toList();
         } catch (DockerException | DockerClientException e) {

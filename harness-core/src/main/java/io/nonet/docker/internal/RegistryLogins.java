@@ -112,10 +112,11 @@ public final class RegistryLogins {
     }
 
     private Optional<JsonNode> entry(JsonNode byRegistry) {
-        return Optional.ofNullable(byRegistry.get(server(registry))).or(() -> byRegistry.properties().stream()
-                .filter(entry -> ImageName.hostOf(entry.getKey()).equals(registry))
-                .map(Map.Entry::getValue)
-                .findFirst());
+        return Optional.ofNullable(byRegistry.get(server(registry)))
+                .or(() -> byRegistry.properties().stream()
+                        .filter(entry -> ImageName.hostOf(entry.getKey()).equals(registry))
+                        .map(Map.Entry::getValue)
+                        .findFirst());
     }
 
     /** By the protocol of {@code github.com/docker/docker-credential-helpers}. */

@@ -78,17 +78,24 @@ public final class SideContainer implements AutoCloseable {
                 .toList();
         var host = HostConfig.newHostConfig().withNetworkMode(cluster.name()).withPortBindings(bindings);
         String image = MachineImage.name(cluster.topology().versions());
-        SideContainer container =
-                create(EngineConnection.open(), cluster.name(), name, image, creating -> creating.withHostName(name)
+        SideContainer container = create(
+                EngineConnection.open(),
+                cluster.name(),
+                name,
+                image,
+                creating -> creating.withHostName(name)
                         .withEntrypoint(command)
                         .withCmd()
                         .withExposedPorts(
                                 Arrays.stream(ports).mapToObj(ExposedPort::tcp).toList())
                         .withHostConfig(host));
-        container.startWith(files, FileArchive.ROOT, () -> Arrays.stream(ports)
-                .mapToObj(port -> URI.create(
-                        "tcp://" + LOOPBACK + ":" + container.address(port).getPort()))
-                .allMatch(Listening::at));
+        container.startWith(
+                files,
+                FileArchive.ROOT,
+                () -> Arrays.stream(ports)
+                        .mapToObj(port -> URI.create("tcp://" + LOOPBACK + ":"
+                                + container.address(port).getPort()))
+                        .allMatch(Listening::at));
         return container;
     }
 

@@ -127,7 +127,10 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
         String text = text(test, config);
         List<String> values = TopologyFile.likeVars(config, text, files);
         return TopologyFile.parse(
-                config, text, files, inFile -> (like.isEmpty() ? inFile.map(beside) : Optional.of(like))
+                config,
+                text,
+                files,
+                inFile -> (like.isEmpty() ? inFile.map(beside) : Optional.of(like))
                         .map(named -> like(test, named, values)));
     }
 

@@ -17,8 +17,9 @@ class NamespacesTest {
     void listsJobsOfAllNamespaces() {
         AGENT.answers("""
                 [{"ID":"web","Namespace":"team","Status":"running","Type":"service","Stop":false,"CreateIndex":7}]""");
-        assertThat(nomad.inNamespace("*").jobs().list()).singleElement().satisfies(job -> assertThat(job.namespace())
-                .isEqualTo("team"));
+        assertThat(nomad.inNamespace("*").jobs().list())
+                .singleElement()
+                .satisfies(job -> assertThat(job.namespace()).isEqualTo("team"));
         assertThat(AGENT.asked()).isEqualTo("GET /v1/jobs?namespace=*&prefix=");
     }
 

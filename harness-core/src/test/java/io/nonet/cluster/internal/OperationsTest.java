@@ -41,9 +41,11 @@ class OperationsTest {
 
     @Test
     void anOperationIsRecordedWhileItRunsAndNotAfterwards() {
-        run(replace("a"), () -> assertThat(ClusterDirectory.of(cluster).readUnfinished())
-                .singleElement()
-                .matches(UnfinishedOperation::isRunning));
+        run(
+                replace("a"),
+                () -> assertThat(ClusterDirectory.of(cluster).readUnfinished())
+                        .singleElement()
+                        .matches(UnfinishedOperation::isRunning));
 
         assertThat(ClusterDirectory.of(cluster).unfinished()).doesNotExist();
     }

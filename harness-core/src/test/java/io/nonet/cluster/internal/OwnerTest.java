@@ -39,8 +39,9 @@ class OwnerTest {
     void staysAliveWhenTheClockIsSet() {
         Owner current = Owner.current();
 
-        assertThat(List.of(-3600, -1, 1, 86_400)).allMatch(seconds -> new Owner(
-                        current.host(), current.process(), current.startedMillis() + seconds * 1000L)
-                .isAlive());
+        assertThat(List.of(-3600, -1, 1, 86_400))
+                .allMatch(seconds -> new Owner(
+                                current.host(), current.process(), current.startedMillis() + seconds * 1000L)
+                        .isAlive());
     }
 }

@@ -115,8 +115,9 @@ class QuorumTest {
     private static Quorum quorum(String servers, String voters, String together) {
         Map<String, Set<String>> reached = new HashMap<>();
         for (String side : together.split(" ", -1)) {
-            letters(side).forEach(one -> reached.computeIfAbsent(one, any -> new HashSet<>())
-                    .addAll(letters(side)));
+            letters(side)
+                    .forEach(one ->
+                            reached.computeIfAbsent(one, any -> new HashSet<>()).addAll(letters(side)));
         }
         return new Quorum("Nomad", letters(servers), letters(voters), reached);
     }

@@ -55,8 +55,9 @@ class LeftoversTest {
         containers.add(resource("parsing", Map.of(Labels.PROCESS, ALIVE)));
         TestingEngine engine = engine().answers("DELETE /containers/", 204, "");
 
-        new Leftovers(engine.client(), folder, folder).find().forEach(leftover -> leftover.removal()
-                .run());
+        new Leftovers(engine.client(), folder, folder)
+                .find()
+                .forEach(leftover -> leftover.removal().run());
 
         assertThat(engine.changes()).containsExactly("DELETE /containers/killed");
     }

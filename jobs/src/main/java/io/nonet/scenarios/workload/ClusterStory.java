@@ -142,7 +142,8 @@ public interface ClusterStory {
 
     /** Finds the leader that all servers of a system agree on, as a step. */
     default NodeSpec leader(Agent agent) {
-        return step("find the leader that all servers agree on", () -> AgentSystem.of(cluster(), agent)
-                .leader());
+        return step(
+                "find the leader that all servers agree on",
+                () -> AgentSystem.of(cluster(), agent).leader());
     }
 }

@@ -185,9 +185,11 @@ final class JobVolumes {
                 .sorted()
                 .forEach(path -> {
                     List<String> link = List.of("sh", "-c", LINK, "sh", path, sharedFolder(path));
-                    if (Parallel.map(clients, client -> Machine.of(cluster, client)
-                                    .exec(TIMEOUT, link)
-                                    .succeeded())
+                    if (Parallel.map(
+                                    clients,
+                                    client -> Machine.of(cluster, client)
+                                            .exec(TIMEOUT, link)
+                                            .succeeded())
                             .contains(false)) {
                         throw new JobFileException(
                                 "Path " + path + " cannot be shared, since the nodes have files there");
@@ -207,8 +209,9 @@ final class JobVolumes {
         if (!paths.isEmpty()) {
             List<String> command = Stream.concat(Stream.of("sh", "-c", MAKE_PATHS, "sh"), paths.stream())
                     .toList();
-            Parallel.map(clients, client -> Machine.of(cluster, client)
-                            .run(TIMEOUT, "cannot make the job's paths", command))
+            Parallel.map(
+                            clients,
+                            client -> Machine.of(cluster, client).run(TIMEOUT, "cannot make the job's paths", command))
                     .stream()
                     .flatMap(String::lines)
                     .distinct()

@@ -72,12 +72,15 @@ final class NeededVersion {
     void requireFor(JobModel job) {
         List<Use> uses = new ArrayList<>();
         for (TaskBlock task : job.tasks()) {
-            task.settings().get().names().forEach(option -> settings(Kind.OPTION)
-                    .filter(setting -> setting.name().equals(task.driver() + "." + option))
-                    .forEach(setting -> uses.add(new Use(
-                            setting.versions(),
-                            task.settings().get().origin(),
-                            "task " + task.name() + ": " + words(setting)))));
+            task.settings()
+                    .get()
+                    .names()
+                    .forEach(option -> settings(Kind.OPTION)
+                            .filter(setting -> setting.name().equals(task.driver() + "." + option))
+                            .forEach(setting -> uses.add(new Use(
+                                    setting.versions(),
+                                    task.settings().get().origin(),
+                                    "task " + task.name() + ": " + words(setting)))));
         }
         for (TemplateBlock template : job.templates()) {
             template.content()

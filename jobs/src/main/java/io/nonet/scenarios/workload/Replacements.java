@@ -80,12 +80,14 @@ final class Replacements {
         choose(part, tasks.stream().map(this::jarPath).filter(path -> !path.isEmpty()))
                 .ifPresent(path -> {
                     String source = OwnArtifacts.folderUrl(own) + "application.jar";
-                    tasks.stream().filter(task -> jarPath(task).equals(path)).forEach(task -> editor.at(task.origin())
-                            .withArrayProperty("Artifacts")
-                            .addObject()
-                            .put("GetterSource", source)
-                            .put("GetterMode", "file")
-                            .put("RelativeDest", Mounts.inTask(path)));
+                    tasks.stream()
+                            .filter(task -> jarPath(task).equals(path))
+                            .forEach(task -> editor.at(task.origin())
+                                    .withArrayProperty("Artifacts")
+                                    .addObject()
+                                    .put("GetterSource", source)
+                                    .put("GetterMode", "file")
+                                    .put("RelativeDest", Mounts.inTask(path)));
                     changes.add("your file " + own.getFileName() + " as " + path);
                 });
     }

@@ -63,18 +63,23 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
      */
     static JobSpec fit(Topology topology, JobSpec spec, Map<String, String> texts, Consumer<String> warnings) {
         JobEditor editor = new JobEditor(spec);
-        JobModel.of(spec).tasks().forEach(task -> task.vault().ifPresent(block -> {
-            fit(topology, editor, task, block, warnings);
-            if (!VaultAccess.usesIdentities(topology)) {
-                for (Filled policy : filled(texts, spec, task, block)) {
-                    warnings.accept("the policy " + policy.original() + " depends on a workload identity. On Nomad "
-                            + Placement.scheduler(topology) + " each task gets a copy with its own names filled in.");
-                    if (!block.policies().contains(policy.name())) {
-                        editor.at(block.origin()).withArrayProperty("Policies").add(policy.name());
+        JobModel.of(spec)
+                .tasks()
+                .forEach(task -> task.vault().ifPresent(block -> {
+                    fit(topology, editor, task, block, warnings);
+                    if (!VaultAccess.usesIdentities(topology)) {
+                        for (Filled policy : filled(texts, spec, task, block)) {
+                            warnings.accept("the policy " + policy.original()
+                                    + " depends on a workload identity. On Nomad " + Placement.scheduler(topology)
+                                    + " each task gets a copy with its own names filled in.");
+                            if (!block.policies().contains(policy.name())) {
+                                editor.at(block.origin())
+                                        .withArrayProperty("Policies")
+                                        .add(policy.name());
+                            }
+                        }
                     }
-                }
-            }
-        }));
+                }));
         return editor.spec();
     }
 
@@ -141,8 +146,9 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
         String accessor = identities.accessor().orElse(NO_ACCESSOR);
         texts.forEach((name, text) -> vault().putPolicy(name, new TemplatedPolicy(text).withAccessor(accessor)));
         List<String> denied = new ArrayList<>();
-        JobModel.of(spec).tasks().forEach(task -> task.vault()
-                .ifPresent(block -> denied.addAll(provide(spec, task, block))));
+        JobModel.of(spec)
+                .tasks()
+                .forEach(task -> task.vault().ifPresent(block -> denied.addAll(provide(spec, task, block))));
         return denied;
     }
 

@@ -159,9 +159,11 @@ final class VaultSetUp {
             if (name.endsWith("/")) {
                 hideBelow(mount, version, folder + name);
             } else {
-                new Secret(mount, version, folder + name).read(vault).ifPresent(values -> cluster.timeline()
-                        .keepSecret(
-                                GivenValues.inVault(job.file(), Texts.in(values).toList())));
+                new Secret(mount, version, folder + name)
+                        .read(vault)
+                        .ifPresent(values -> cluster.timeline()
+                                .keepSecret(GivenValues.inVault(
+                                        job.file(), Texts.in(values).toList())));
             }
         }
     }

@@ -185,7 +185,8 @@ final class VolumeLayout {
     }
 
     private Stream<GroupBlock> mounting(String name) {
-        return models.stream().flatMap(model -> model.groups().stream()).filter(group -> group.hostVolumes()
-                .contains(name));
+        return models.stream()
+                .flatMap(model -> model.groups().stream())
+                .filter(group -> group.hostVolumes().contains(name));
     }
 }

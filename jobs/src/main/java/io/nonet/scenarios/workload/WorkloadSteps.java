@@ -109,11 +109,13 @@ public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison 
 
     /** Waits for enough answers to requests that start after this moment of the timeline; see {@link Story#enoughSince}. */
     public void enoughAnswers(String when, ServiceTraffic traffic, long since) {
-        story.enoughSince(since, "at least " + ENOUGH_ANSWERS + " requests were answered " + when, () -> await(
-                        ENOUGH_ANSWERS + " answers", SOON)
-                .untilAsserted(() -> assertThat(traffic.answersSince(since))
-                        .as("answered requests")
-                        .isGreaterThanOrEqualTo(ENOUGH_ANSWERS)));
+        story.enoughSince(
+                since,
+                "at least " + ENOUGH_ANSWERS + " requests were answered " + when,
+                () -> await(ENOUGH_ANSWERS + " answers", SOON)
+                        .untilAsserted(() -> assertThat(traffic.answersSince(since))
+                                .as("answered requests")
+                                .isGreaterThanOrEqualTo(ENOUGH_ANSWERS)));
     }
 
     /**
@@ -122,12 +124,16 @@ public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison 
      * @param count the job's number of instances
      */
     public void noMoreThanOneMissed(Instances instances, int count, long since) {
-        premise("Consul reported the instances all the time", () -> assertThat(instances.longestUnansweredSince(since))
-                .as("the longest time without an answer")
-                .isLessThanOrEqualTo(NomadConsulComparison.gapLimit()));
-        check("at most one instance was missing at any time", () -> assertThat(instances.fewestSince(since))
-                .as("fewest healthy instances at any time, of %d", count)
-                .isGreaterThanOrEqualTo(count - 1));
+        premise(
+                "Consul reported the instances all the time",
+                () -> assertThat(instances.longestUnansweredSince(since))
+                        .as("the longest time without an answer")
+                        .isLessThanOrEqualTo(NomadConsulComparison.gapLimit()));
+        check(
+                "at most one instance was missing at any time",
+                () -> assertThat(instances.fewestSince(since))
+                        .as("fewest healthy instances at any time, of %d", count)
+                        .isGreaterThanOrEqualTo(count - 1));
     }
 
     /** Stops the clients, records measurements, and checks that no request failed. */
@@ -199,15 +205,19 @@ public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison 
     @Override
     public void close() {
         comparison.close();
-        premise("Nomad and Consul were compared", () -> assertThat(comparison.compared())
-                .isPositive());
-        premise("Nomad and Consul were compared all the time", () -> assertThat(comparison.longestGap())
-                .as("the longest time without a comparison")
-                .isLessThanOrEqualTo(NomadConsulComparison.gapLimit()));
-        check("Nomad and Consul agreed on which services run where", TimingError.unless(() -> assertThat(
-                        comparison.mismatches())
-                .as("disagreements, and how long each lasted")
-                .isEmpty()));
+        premise(
+                "Nomad and Consul were compared",
+                () -> assertThat(comparison.compared()).isPositive());
+        premise(
+                "Nomad and Consul were compared all the time",
+                () -> assertThat(comparison.longestGap())
+                        .as("the longest time without a comparison")
+                        .isLessThanOrEqualTo(NomadConsulComparison.gapLimit()));
+        check(
+                "Nomad and Consul agreed on which services run where",
+                TimingError.unless(() -> assertThat(comparison.mismatches())
+                        .as("disagreements, and how long each lasted")
+                        .isEmpty()));
         measure(
                 "longest-disagreement-of-nomad-and-consul",
                 comparison.longestMismatch(),

@@ -140,11 +140,12 @@ class JobOnVersionsTest {
 
     @Test
     void aSystemJobHasEitherAStaggerOrADeployment() {
-        JobSpec spec = group("'Count':1").with(job -> job.put("Type", "system")
-                .putObject("Update")
-                .put("Stagger", 1)
-                .put("AutoRevert", true)
-                .putNull("Canary"));
+        JobSpec spec = group("'Count':1")
+                .with(job -> job.put("Type", "system")
+                        .putObject("Update")
+                        .put("Stagger", 1)
+                        .put("AutoRevert", true)
+                        .putNull("Canary"));
 
         fit(spec, "1.10.5");
         fit(spec, "1.11.0");

@@ -349,9 +349,10 @@ public final class Pipeline implements AutoCloseable {
     /** Whether its file shows that it cannot start. A job whose failed start is accepted keeps that finding. */
     private static boolean needsNoStart(ReadJob job, ParsedJobs parsed) {
         return job.entry().accepted().stream().noneMatch(one -> one.findings().contains(FindingType.NOT_STARTED.id()))
-                && parsed.jobs().stream().anyMatch(one -> !FileMistakes.of(
-                                one.spec(), one.model(), job.cluster().base())
-                        .isEmpty());
+                && parsed.jobs().stream()
+                        .anyMatch(one -> !FileMistakes.of(
+                                        one.spec(), one.model(), job.cluster().base())
+                                .isEmpty());
     }
 
     private static List<DryRun> examine(ReadJob job, Parser parser) {

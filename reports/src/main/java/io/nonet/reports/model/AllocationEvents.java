@@ -129,14 +129,13 @@ final class AllocationEvents {
     private Event event(List<Fate> group) {
         Fate first = group.get(0);
         String were = group.size() == 1 ? "was " : "were ";
-        String verb =
-                switch (first.kind()) {
-                    case ALLOCATIONS_LOST -> were + "lost";
-                    case ALLOCATIONS_DISCONNECTED -> were + "disconnected";
-                    case ALLOCATIONS_FAILED -> "failed";
-                    case ALLOCATIONS_DRAINED -> were + "stopped on a drained client";
-                    default -> were + "stopped and replaced";
-                };
+        String verb = switch (first.kind()) {
+            case ALLOCATIONS_LOST -> were + "lost";
+            case ALLOCATIONS_DISCONNECTED -> were + "disconnected";
+            case ALLOCATIONS_FAILED -> "failed";
+            case ALLOCATIONS_DRAINED -> were + "stopped on a drained client";
+            default -> were + "stopped and replaced";
+        };
         String job = first.allocation().job();
         String what = Words.amount(group.size(), "allocations") + " of " + job + " " + verb + ": "
                 + group.stream().limit(MAX_NAMED).map(this::describe).collect(Collectors.joining("; "));

@@ -180,13 +180,12 @@ final class ClusterLanes {
      */
     private void add(long nanos, Fault fault) {
         boolean restart = fault.kind().equals(FaultReport.RESTART);
-        Optional<Tone> effect =
-                switch (fault.kind()) {
-                    case "pause" -> Optional.of(Tone.FROZEN);
-                    case "kill", "stop", "machine-down" -> Optional.of(Tone.DOWN);
-                    case FaultReport.RESTART -> Optional.of(Tone.STARTING);
-                    default -> Optional.empty();
-                };
+        Optional<Tone> effect = switch (fault.kind()) {
+            case "pause" -> Optional.of(Tone.FROZEN);
+            case "kill", "stop", "machine-down" -> Optional.of(Tone.DOWN);
+            case FaultReport.RESTART -> Optional.of(Tone.STARTING);
+            default -> Optional.empty();
+        };
         if (effect.isEmpty()) {
             return;
         }

@@ -63,9 +63,11 @@ public record JudgedHistory(HistoryJudged judged, long operations, List<Lane> cl
         Map<Optional<String>, List<Operations>> byKey = new HashMap<>();
         RunFileReader.read(runFile, seen -> {
             if (seen.observation() instanceof Request request) {
-                byKey.computeIfAbsent(request.key(), key -> histories.stream()
-                                .filter(each -> each.hasKey(key))
-                                .toList())
+                byKey.computeIfAbsent(
+                                request.key(),
+                                key -> histories.stream()
+                                        .filter(each -> each.hasKey(key))
+                                        .toList())
                         .forEach(each -> each.add(request));
             }
         });

@@ -102,13 +102,12 @@ final class LoggedHistory {
         for (Line line : lines) {
             boolean isOwn = node.equals(Optional.of(line.node()));
             boolean isRecent = toNanos - line.nanos() <= REACTION_NANOS;
-            boolean isEffect =
-                    switch (line.event()) {
-                        case STOPPED -> isOwn;
-                        case FOLLOWS -> isOwn || isRecent;
-                        case MISSES_LEADER -> isRecent;
-                        default -> false;
-                    };
+            boolean isEffect = switch (line.event()) {
+                case STOPPED -> isOwn;
+                case FOLLOWS -> isOwn || isRecent;
+                case MISSES_LEADER -> isRecent;
+                default -> false;
+            };
             if (isEffect && line.nanos() > fromNanos) {
                 first = Math.min(first, line.nanos());
             }
@@ -142,8 +141,9 @@ final class LoggedHistory {
         if (!members.isEmpty()) {
             changes.accept(fromNanos, new MembersChanged(system, members, Optional.empty()));
         }
-        lines.stream().filter(line -> line.nanos() > fromNanos).forEach(line -> apply(line)
-                .forEach(change -> changes.accept(line.nanos(), change)));
+        lines.stream()
+                .filter(line -> line.nanos() > fromNanos)
+                .forEach(line -> apply(line).forEach(change -> changes.accept(line.nanos(), change)));
     }
 
     private void add(TimedObservation<Fault> seen) {

@@ -373,13 +373,12 @@ final class RunLog {
     private Ranked ranked(Entry entry) {
         Long command = commandTimes.floor(entry.nanos());
         if (command != null) {
-            int rank =
-                    switch (entry.kind()) {
-                        case REQUEST -> 5;
-                        case LOG -> ROUTINE.matcher(entry.text()).find() ? 4 : 3;
-                        case FAILURE, FAULT -> 0;
-                        default -> 1;
-                    };
+            int rank = switch (entry.kind()) {
+                case REQUEST -> 5;
+                case LOG -> ROUTINE.matcher(entry.text()).find() ? 4 : 3;
+                case FAILURE, FAULT -> 0;
+                default -> 1;
+            };
             return new Ranked(entry, rank, entry.nanos() - command);
         }
         long distance = distanceToFailure(entry.nanos());

@@ -29,8 +29,9 @@ class ComparisonTest {
     void nothingGotSlowerInTheSameRun() throws IOException {
         RunReport run = run(whole());
         Comparison comparison = Comparison.of(run, run);
-        assertThat(comparison.differences()).isNotEmpty().allSatisfy(each -> assertThat(each.before())
-                .isEqualTo(each.after()));
+        assertThat(comparison.differences())
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(each.before()).isEqualTo(each.after()));
         assertThat(comparison.lines()).endsWith("", "Nothing got slower.");
     }
 

@@ -232,10 +232,12 @@ class NarrativeTest {
     @Test
     void limitsTheNumberOfStepsAndFaults() {
         TestingRun run = new TestingRun();
-        IntStream.range(0, 30).forEach(number -> run.at(number, Step.finished("s" + number, Duration.ofSeconds(1)))
-                .at(
-                        number,
-                        TestingRun.fault("f" + number, "kill", List.of("a"), FaultStage.INJECTED, Optional.empty())));
+        IntStream.range(0, 30)
+                .forEach(number -> run.at(number, Step.finished("s" + number, Duration.ofSeconds(1)))
+                        .at(
+                                number,
+                                TestingRun.fault(
+                                        "f" + number, "kill", List.of("a"), FaultStage.INJECTED, Optional.empty())));
         assertThat(tell(run).story())
                 .hasSize(5)
                 .contains(

@@ -554,8 +554,9 @@ class RunReaderTest {
             sparse.setLength((2L << 30) + 1);
         }
         assertThatThrownBy(() -> RunReader.read(file))
-                .isInstanceOfSatisfying(UnusableFolderException.class, refusal -> assertThat(refusal.verdict())
-                        .isEqualTo(Verdict.UNSUPPORTED))
+                .isInstanceOfSatisfying(
+                        UnusableFolderException.class,
+                        refusal -> assertThat(refusal.verdict()).isEqualTo(Verdict.UNSUPPORTED))
                 .hasMessageContaining("it has 2147483649 bytes, and at most 2147483648 can be read");
     }
 

@@ -118,9 +118,10 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
         try (var injection = inject(description, fault)) {
             premise("the fault took effect", injection::awaitEffect);
             long effectiveSince = now();
-            step("keep the fault for " + time.toSeconds() + " s", () -> await(
-                            "the end of the fault", time.plus(WAIT_LIMIT))
-                    .until(() -> now() - effectiveSince > time.toNanos()));
+            step(
+                    "keep the fault for " + time.toSeconds() + " s",
+                    () -> await("the end of the fault", time.plus(WAIT_LIMIT))
+                            .until(() -> now() - effectiveSince > time.toNanos()));
             awaitCalls(workload, "during the fault", effectiveSince);
             step("heal the fault", injection::heal);
             step("wait until the fault is gone", injection::awaitHealed);
@@ -176,9 +177,14 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
                         .isEmpty());
         if (promise.mode() == Consistency.STALE && promise.disturbance() == ServerFault.FOLLOWER_ISOLATED) {
             // Without a fault a follower is only milliseconds behind.
-            check("the isolated follower returned old values", TimingError.unless(() -> assertThat(relaxed.figures())
-                    .hasEntrySatisfying("oldest, ns", oldest -> assertThat(oldest)
-                            .isGreaterThan(FAULT_TIME.dividedBy(2).toNanos()))));
+            check(
+                    "the isolated follower returned old values",
+                    TimingError.unless(() -> assertThat(relaxed.figures())
+                            .hasEntrySatisfying(
+                                    "oldest, ns",
+                                    oldest -> assertThat(oldest)
+                                            .isGreaterThan(
+                                                    FAULT_TIME.dividedBy(2).toNanos()))));
         }
     }
 

@@ -58,10 +58,14 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
         try (ServiceTraffic traffic = traffic()) {
             long denied = now();
             step("deny calls from front to api", () -> allow(false));
-            check("no call gets through", await("refusals", SOON), () -> assertThat(latest(traffic, denied))
-                    .allMatch(answer -> answer.error().equals(Optional.of("502"))));
-            check("Nomad and Consul still call the job healthy", () -> assertThat(mesh.healthy())
-                    .hasSize(3));
+            check(
+                    "no call gets through",
+                    await("refusals", SOON),
+                    () -> assertThat(latest(traffic, denied))
+                            .allMatch(answer -> answer.error().equals(Optional.of("502"))));
+            check(
+                    "Nomad and Consul still call the job healthy",
+                    () -> assertThat(mesh.healthy()).hasSize(3));
             long allowed = now();
             step("allow them again", () -> allow(true));
             check("both instances answer again", await("answers", SOON), () -> requireAnswers(traffic, allowed, 2));
@@ -91,15 +95,18 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
                                                         .timers()
                                                         .slack()))
                                 .during(WITHOUT_LEADER),
-                        () -> assertThat(servers).allMatch(server -> cluster.consul(server)
-                                .with(Consistency.STALE)
-                                .status()
-                                .leader()
-                                .isEmpty()));
+                        () -> assertThat(servers)
+                                .allMatch(server -> cluster.consul(server)
+                                        .with(Consistency.STALE)
+                                        .status()
+                                        .leader()
+                                        .isEmpty()));
                 long late = now();
                 check("both instances still answer", await("answers", SOON), () -> requireAnswers(traffic, late, 2));
-                check("no request has failed", TimingError.unless(() -> assertThat(traffic.failures())
-                        .noneMatch(answer -> answer.startNanos() > begin)));
+                check(
+                        "no request has failed",
+                        TimingError.unless(
+                                () -> assertThat(traffic.failures()).noneMatch(answer -> answer.startNanos() > begin)));
             }
         }
         awaitReady();
@@ -117,9 +124,10 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
         try (ServiceTraffic traffic = traffic()) {
             long killed = now();
             step("kill " + sidecar.description(), sidecar::kill);
-            premise("it has ended", await("its end", SOON), () -> assertThat(
-                            sidecar.reload().lastEvent("Terminated"))
-                    .isPresent());
+            premise(
+                    "it has ended",
+                    await("its end", SOON),
+                    () -> assertThat(sidecar.reload().lastEvent("Terminated")).isPresent());
             check(
                     "the other instance answers all calls",
                     await("answers of one instance", AVOIDED.twice()),
@@ -136,17 +144,20 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
                     "both answer once it runs again",
                     await("answers of both", WorkloadSteps.GET_HEALTHY),
                     () -> requireAnswers(traffic, avoided, 2));
-            check("its allocation is still the same", () -> assertThat(mesh.runningIds())
-                    .contains(sidecar.allocation().id()));
+            check(
+                    "its allocation is still the same",
+                    () -> assertThat(mesh.runningIds())
+                            .contains(sidecar.allocation().id()));
         }
     }
 
     private RunningJob start() {
         RunningJob mesh = step("run job mesh", () -> RunningJob.run(cluster, ShippedJobFiles.read("mesh")));
         step("allow calls from front to api", () -> allow(true));
-        premise("the job is healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
-                        mesh.healthy())
-                .hasSize(3));
+        premise(
+                "the job is healthy",
+                await("healthy instances", WorkloadSteps.GET_HEALTHY),
+                () -> assertThat(mesh.healthy()).hasSize(3));
         return mesh;
     }
 

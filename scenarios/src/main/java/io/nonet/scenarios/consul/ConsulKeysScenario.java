@@ -51,15 +51,17 @@ record ConsulKeysScenario(Cluster cluster, Story story) implements ClusterStory 
                 .<Runnable>map(kv -> () -> (increment(kv, key) ? done : refused).incrementAndGet())
                 .toList();
         try (var counting = RepeatedWork.start(PAUSE, counters)) {
-            step("increment one key from all nodes with compare-and-set", () -> await("increments", SOON)
-                    .until(() -> done.get() >= INCREMENTS));
+            step(
+                    "increment one key from all nodes with compare-and-set",
+                    () -> await("increments", SOON).until(() -> done.get() >= INCREMENTS));
             step("stop the increments", counting::close);
         }
         measure("increments", done.get(), "writes");
         premise("some increments conflicted", () -> assertThat(refused.get()).isPositive());
-        check("the key counts every acknowledged increment", () -> assertThat(
-                        cluster.consul().kv().get(key).orElseThrow().text())
-                .isEqualTo(done.toString()));
+        check(
+                "the key counts every acknowledged increment",
+                () -> assertThat(cluster.consul().kv().get(key).orElseThrow().text())
+                        .isEqualTo(done.toString()));
     }
 
     private static boolean increment(KeyValues kv, String key) {
@@ -71,15 +73,17 @@ record ConsulKeysScenario(Cluster cluster, Story story) implements ClusterStory 
     @DisplayName("a recursive delete removes one tree of keys and nothing else")
     void aTreeIsDeletedAndNothingBesideIt() {
         KeyValues kv = cluster.consul().kv();
-        step("write a tree of keys, and keys with similar names", () -> List.of(
-                        "orders/1", "orders/2/lines/1", "orders/2", "orders", "orders-archived/1", "customers/1")
-                .forEach(key -> kv.put(key, key)));
+        step(
+                "write a tree of keys, and keys with similar names",
+                () -> List.of("orders/1", "orders/2/lines/1", "orders/2", "orders", "orders-archived/1", "customers/1")
+                        .forEach(key -> kv.put(key, key)));
         step("delete the tree", () -> kv.deleteRecursively("orders/"));
         for (NodeSpec node : cluster.topology().nodes()) {
-            check(node.name() + " lists all other keys", () -> assertThat(
-                            cluster.consul(node).kv().keys(""))
-                    .contains("customers/1", "orders", "orders-archived/1")
-                    .doesNotContain("orders/1", "orders/2", "orders/2/lines/1"));
+            check(
+                    node.name() + " lists all other keys",
+                    () -> assertThat(cluster.consul(node).kv().keys(""))
+                            .contains("customers/1", "orders", "orders-archived/1")
+                            .doesNotContain("orders/1", "orders/2", "orders/2/lines/1"));
         }
     }
 
@@ -94,16 +98,19 @@ record ConsulKeysScenario(Cluster cluster, Story story) implements ClusterStory 
         try (var waiting = RepeatedWork.start(PAUSE, List.of(watch))) {
             for (int i = 0; i < CHANGES; i++) {
                 String value = Integer.toString(i);
-                step("wait until the reader has value " + value, () -> await("value " + value, SOON)
-                        .until(() -> watch.hasSeen(value)));
+                step(
+                        "wait until the reader has value " + value,
+                        () -> await("value " + value, SOON).until(() -> watch.hasSeen(value)));
                 writer.kv().put(key, Integer.toString(i + 1));
             }
-            step("wait until the reader has the last value", () -> await("the last value", SOON)
-                    .until(() -> watch.hasSeen(LAST_VALUE)));
+            step(
+                    "wait until the reader has the last value",
+                    () -> await("the last value", SOON).until(() -> watch.hasSeen(LAST_VALUE)));
             step("stop the reader", waiting::close);
         }
-        check("the index never went back", () -> assertThat(List.copyOf(watch.indexes))
-                .isSorted());
+        check(
+                "the index never went back",
+                () -> assertThat(List.copyOf(watch.indexes)).isSorted());
         check(
                 "each change had its own index",
                 () -> assertThat(watch.indexes).doesNotHaveDuplicates().hasSize(CHANGES + 1));
@@ -115,15 +122,17 @@ record ConsulKeysScenario(Cluster cluster, Story story) implements ClusterStory 
                 new BlockingQuery(reader.kv().get(key).orElseThrow().modifyIndex(), WAIT);
         try (var others = RepeatedWork.start(PAUSE, List.of(() -> writer.kv().put("settings/size", "large")))) {
             long asked = now();
-            Answer<Optional<KeyValue>> answer =
-                    step("wait for a change of the key while another key changes", () -> reader.kv()
-                            .get(key, query));
+            Answer<Optional<KeyValue>> answer = step(
+                    "wait for a change of the key while another key changes",
+                    () -> reader.kv().get(key, query));
             Duration waited = since(asked);
-            check("changes of another key did not end the blocking query", () -> assertThat(waited)
-                    .isGreaterThanOrEqualTo(WAIT));
+            check(
+                    "changes of another key did not end the blocking query",
+                    () -> assertThat(waited).isGreaterThanOrEqualTo(WAIT));
             measure("blocking-query-time", waited, WAIT_BOUND);
-            check("the index did not change", () -> assertThat(answer.metadata().index())
-                    .isEqualTo(query.index()));
+            check(
+                    "the index did not change",
+                    () -> assertThat(answer.metadata().index()).isEqualTo(query.index()));
             step("stop the other writes", others::close);
         }
     }

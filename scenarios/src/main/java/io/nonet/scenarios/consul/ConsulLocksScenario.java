@@ -64,15 +64,18 @@ record ConsulLocksScenario(Cluster cluster, Story story) implements ClusterStory
                     }));
             step("stop the clients", working::close);
         }
-        premise("some attempts to take the lock were refused", () -> assertThat(refused.get())
-                .isPositive());
-        check("no two clients held the lock at once", () -> assertThat(mostHolders.get())
-                .isEqualTo(1));
-        check("the LockIndex counts each time that the lock was taken", () -> assertThat(
-                        entry(LOCK).lockIndex())
-                .isEqualTo(contenders.stream()
-                        .mapToInt(contender -> contender.turns.get())
-                        .sum()));
+        premise(
+                "some attempts to take the lock were refused",
+                () -> assertThat(refused.get()).isPositive());
+        check(
+                "no two clients held the lock at once",
+                () -> assertThat(mostHolders.get()).isEqualTo(1));
+        check(
+                "the LockIndex counts each time that the lock was taken",
+                () -> assertThat(entry(LOCK).lockIndex())
+                        .isEqualTo(contenders.stream()
+                                .mapToInt(contender -> contender.turns.get())
+                                .sum()));
     }
 
     @Test
@@ -80,28 +83,34 @@ record ConsulLocksScenario(Cluster cluster, Story story) implements ClusterStory
     void aLockStaysClosedForAWhileAfterItsHoldersSessionEnds() {
         Contender first = contender(clients().get(0), SessionSpec.named("first").withLockDelay(LOCK_DELAY));
         Contender second = contender(clients().get(1), SessionSpec.named("second"));
-        check("the first client gets the lock", () -> assertThat(first.acquire())
-                .isTrue());
-        check("the second client does not get it", () -> assertThat(second.acquire())
-                .isFalse());
+        check(
+                "the first client gets the lock",
+                () -> assertThat(first.acquire()).isTrue());
+        check(
+                "the second client does not get it",
+                () -> assertThat(second.acquire()).isFalse());
 
         long ended = now();
         step(
                 "end the session of the first client",
                 () -> cluster.consul().sessions().destroy(first.session()));
-        check("no session holds the lock", () -> assertThat(entry(LOCK).session())
-                .isEmpty());
-        step("wait until the second client gets the lock", () -> await("the lock", LOCK_DELAY.plus(SOON))
-                .until(second::acquire));
+        check(
+                "no session holds the lock",
+                () -> assertThat(entry(LOCK).session()).isEmpty());
+        step(
+                "wait until the second client gets the lock",
+                () -> await("the lock", LOCK_DELAY.plus(SOON)).until(second::acquire));
         Duration delay = since(ended);
-        check("the second client had to wait for the lock delay", () -> assertThat(delay)
-                .isGreaterThanOrEqualTo(LOCK_DELAY));
+        check(
+                "the second client had to wait for the lock delay",
+                () -> assertThat(delay).isGreaterThanOrEqualTo(LOCK_DELAY));
         measure("lock-delay", delay, REACQUIRED);
 
         step("release the lock", second::release);
         Contender third = contender(clients().get(2), SessionSpec.named("third"));
-        check("a third client gets the lock at once", () -> assertThat(third.acquire())
-                .isTrue());
+        check(
+                "a third client gets the lock at once",
+                () -> assertThat(third.acquire()).isTrue());
     }
 
     @Test
@@ -114,14 +123,17 @@ record ConsulLocksScenario(Cluster cluster, Story story) implements ClusterStory
             assertThat(kv.acquire("held/to-release", "work", releasing)).isTrue();
             assertThat(kv.acquire("held/to-delete", "work", deleting)).isTrue();
         });
-        step("end both sessions", () -> List.of(releasing, deleting)
-                .forEach(id -> cluster.consul().sessions().destroy(id)));
+        step(
+                "end both sessions",
+                () -> List.of(releasing, deleting)
+                        .forEach(id -> cluster.consul().sessions().destroy(id)));
         check("the released key keeps its value and has no holder", () -> {
             assertThat(entry("held/to-release").text()).isEqualTo("work");
             assertThat(entry("held/to-release").session()).isEmpty();
         });
-        check("the other key is deleted", () -> assertThat(kv.get("held/to-delete"))
-                .isEmpty());
+        check(
+                "the other key is deleted",
+                () -> assertThat(kv.get("held/to-delete")).isEmpty());
         check(
                 "an ended session cannot be renewed",
                 () -> assertThat(cluster.consul().sessions().renew(releasing)).isEmpty());

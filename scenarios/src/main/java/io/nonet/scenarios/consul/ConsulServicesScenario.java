@@ -94,8 +94,9 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
         step(
                 "stop reporting and wait until the check is critical",
                 () -> awaitAtAgent(node, CheckStatus.CRITICAL, bound));
-        check("the check stayed healthy for its whole TTL", () -> assertThat(since(reported))
-                .isGreaterThanOrEqualTo(TTL));
+        check(
+                "the check stayed healthy for its whole TTL",
+                () -> assertThat(since(reported)).isGreaterThanOrEqualTo(TTL));
         measure("critical-after-last-report", since(reported), bound);
         check("Consul no longer returns the service", () -> awaitPassing(0));
         step("report the service as healthy again", () -> reportUntilFound(node));
@@ -133,8 +134,9 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
     @DisplayName("DNS returns healthy instances only")
     void dnsNamesThoseThatWork() {
         List<NodeSpec> clients = clients();
-        step("register an instance on each client, each with its own port", () -> IntStream.range(0, clients.size())
-                .forEach(i -> register(clients.get(i), PORT + i, HEALTHY)));
+        step(
+                "register an instance on each client, each with its own port",
+                () -> IntStream.range(0, clients.size()).forEach(i -> register(clients.get(i), PORT + i, HEALTHY)));
         check("DNS returns all instances", () -> checkDns(clients, List.of(PORT, PORT + 1, PORT + 2)));
 
         step("report one instance as failed", () -> report(clients.get(1), CheckStatus.CRITICAL));
@@ -145,9 +147,10 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
         step("report it as healthy again", () -> report(clients.get(1), CheckStatus.PASSING));
         check("DNS returns all instances again", () -> checkDns(clients, List.of(PORT, PORT + 1, PORT + 2)));
 
-        check("DNS reports that an unknown service does not exist", () -> assertThat(
-                        new Dns(Machine.of(cluster, clients().get(0))).addresses("nobodys"))
-                .isEqualTo(new DnsAnswer(3, List.of(), List.of())));
+        check(
+                "DNS reports that an unknown service does not exist",
+                () -> assertThat(new Dns(Machine.of(cluster, clients().get(0))).addresses("nobodys"))
+                        .isEqualTo(new DnsAnswer(3, List.of(), List.of())));
     }
 
     private void register(NodeSpec node, int port, ServiceCheck check) {
@@ -199,11 +202,12 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
 
     /** Waits for the status at the service's own agent, to which the bound applies; the servers may learn it later. */
     private void awaitAtAgent(NodeSpec node, CheckStatus status, Bound bound) {
-        await("the check at its agent", bound.twice()).untilAsserted(() -> assertThat(
-                        cluster.consul(node).services().checks().values())
-                .filteredOn(check -> check.checkId().equals(CHECK))
-                .extracting(HealthCheck::status)
-                .containsExactly(status));
+        await("the check at its agent", bound.twice())
+                .untilAsserted(() -> assertThat(
+                                cluster.consul(node).services().checks().values())
+                        .filteredOn(check -> check.checkId().equals(CHECK))
+                        .extracting(HealthCheck::status)
+                        .containsExactly(status));
     }
 
     private void awaitPassing(int count) {

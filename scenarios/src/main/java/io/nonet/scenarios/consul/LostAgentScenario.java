@@ -46,8 +46,11 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("services disappear and return with their Consul agent")
     void itsServicesGoAndReturnWithTheirAgent() {
-        step("register an instance on each client", () -> clients()
-                .forEach(client -> cluster.consul(client).services().register(ServiceRegistration.of(SERVICE, 7000))));
+        step(
+                "register an instance on each client",
+                () -> clients()
+                        .forEach(client ->
+                                cluster.consul(client).services().register(ServiceRegistration.of(SERVICE, 7000))));
         String session = step("take a lock from " + victim().name(), () -> lock(victim()));
 
         try (var instances = Instances.follow(cluster.consul(), SERVICE, cluster.timeline())) {
@@ -56,12 +59,18 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
             try (var kill = killAgent()) {
                 awaitDropped(kill, instances);
                 measure("time-to-drop-dead-instance", since(kill.orderedAt()), failureSeen());
-                check("the session of the dead agent has ended", () -> assertThat(
-                                cluster.consul().sessions().info(session))
-                        .isEmpty());
-                check("the lock of that session is free", () -> assertThat(
-                                cluster.consul().kv().get(LOCK).orElseThrow().session())
-                        .isEmpty());
+                check(
+                        "the session of the dead agent has ended",
+                        () -> assertThat(cluster.consul().sessions().info(session))
+                                .isEmpty());
+                check(
+                        "the lock of that session is free",
+                        () -> assertThat(cluster.consul()
+                                        .kv()
+                                        .get(LOCK)
+                                        .orElseThrow()
+                                        .session())
+                                .isEmpty());
 
                 long ordered = now();
                 startAgain(kill, instances);
@@ -85,8 +94,9 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
                 try (var kill = killAgent()) {
                     awaitDropped(kill, instances);
                     workload.enoughAnswers("without the agent", traffic, now());
-                    check("Nomad runs the same allocations", () -> assertThat(web.runningIds())
-                            .isEqualTo(allocations));
+                    check(
+                            "Nomad runs the same allocations",
+                            () -> assertThat(web.runningIds()).isEqualTo(allocations));
                     startAgain(kill, instances);
                     step("wait until the agent answers", kill::awaitHealed);
                 }
@@ -94,8 +104,9 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
                 workload.noneFailed(traffic);
                 checkOthersStayedListed(instances, start);
             }
-            check("Nomad runs the same allocations at the end", () -> assertThat(web.runningIds())
-                    .isEqualTo(allocations));
+            check(
+                    "Nomad runs the same allocations at the end",
+                    () -> assertThat(web.runningIds()).isEqualTo(allocations));
         }
     }
 
@@ -122,9 +133,11 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
     }
 
     private void checkOthersStayedListed(Instances instances, long since) {
-        check("Consul listed the other instances all the time", () -> assertThat(instances.fewestSince(since))
-                .as("fewest instances that Consul listed")
-                .isEqualTo(clients().size() - 1));
+        check(
+                "Consul listed the other instances all the time",
+                () -> assertThat(instances.fewestSince(since))
+                        .as("fewest instances that Consul listed")
+                        .isEqualTo(clients().size() - 1));
     }
 
     private String lock(NodeSpec node) {
@@ -137,9 +150,10 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
     }
 
     private void awaitListed(Instances instances, List<NodeSpec> nodes, Duration limit) {
-        await("the instances that Consul lists", limit).untilAsserted(() -> assertThat(instances.now())
-                .extracting(found -> found.node().name())
-                .containsExactlyInAnyOrderElementsOf(names(nodes)));
+        await("the instances that Consul lists", limit)
+                .untilAsserted(() -> assertThat(instances.now())
+                        .extracting(found -> found.node().name())
+                        .containsExactlyInAnyOrderElementsOf(names(nodes)));
     }
 
     /**

@@ -59,9 +59,11 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
                 requireForbidden(() -> cluster.consul().withToken("").kv().put("drill", "done"));
                 requireForbidden(() -> cluster.nomad().withToken("").jobs().run(drill.web.spec()));
             });
-            check("a look-up without a token finds the job", await("its instances", SOON), () -> assertThat(
-                            cluster.consul().withToken("").health().passing(drill.web.id()))
-                    .isNotEmpty());
+            check(
+                    "a look-up without a token finds the job",
+                    await("its instances", SOON),
+                    () -> assertThat(cluster.consul().withToken("").health().passing(drill.web.id()))
+                            .isNotEmpty());
             check("each Consul agent can change its node", this::requireAgentTokens);
             RunningJob job = drill.runOn(clients().get(2));
             drill.reached(GOAL, () -> assertThat(job.healthy()).hasSize(1));
@@ -96,9 +98,11 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
     }
 
     private void setPolicy(String policy) {
-        restartAll(AgentSystem.consul(cluster), node -> cluster.shell(node)
-                .run("echo 'acl { enabled = true, default_policy = \"" + policy
-                        + "\", enable_token_persistence = true }' >/etc/consul.d/acl.hcl"));
+        restartAll(
+                AgentSystem.consul(cluster),
+                node -> cluster.shell(node)
+                        .run("echo 'acl { enabled = true, default_policy = \"" + policy
+                                + "\", enable_token_persistence = true }' >/etc/consul.d/acl.hcl"));
     }
 
     /** DNS and other look-ups have no token. */
@@ -108,9 +112,10 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
         for (NodeSpec node : AgentSystem.consul(cluster).agents()) {
             String token = createToken(
                     "-node-identity=" + node.name() + ":" + cluster.topology().datacenter());
-            cluster.shell(node).asCommand("consul acl set-agent-token agent TOKEN", () -> cluster.consul(node)
-                    .acl()
-                    .setAgentToken(token));
+            cluster.shell(node)
+                    .asCommand(
+                            "consul acl set-agent-token agent TOKEN",
+                            () -> cluster.consul(node).acl().setAgentToken(token));
         }
     }
 
@@ -164,8 +169,9 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
                 .asCommand(
                         "sv restart /etc/service/" + system.agent().label(),
                         () -> Machine.of(cluster, server).services().restart(system.service()));
-        step("wait until all servers agree on a leader", () -> await("a leader", Polling.READY_AGAIN)
-                .until(system::leader, any -> true));
+        step(
+                "wait until all servers agree on a leader",
+                () -> await("a leader", Polling.READY_AGAIN).until(system::leader, any -> true));
     }
 
     /** Returns its name. */
@@ -191,7 +197,9 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
     }
 
     private static void requireForbidden(Runnable call) {
-        assertThatThrownBy(call::run).isInstanceOfSatisfying(ApiException.class, refusal -> assertThat(refusal.status())
-                .isEqualTo(FORBIDDEN));
+        assertThatThrownBy(call::run)
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refusal -> assertThat(refusal.status()).isEqualTo(FORBIDDEN));
     }
 }

@@ -61,8 +61,9 @@ record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory 
             drill.reached(
                     "a new job gets healthy", () -> assertThat(job.healthy()).hasSize(1));
             drill.finish(Drill.Loss.NOTHING);
-            check("the same tasks still run", () -> assertThat(drill.web.runningIds())
-                    .isEqualTo(allocations));
+            check(
+                    "the same tasks still run",
+                    () -> assertThat(drill.web.runningIds()).isEqualTo(allocations));
         }
     }
 

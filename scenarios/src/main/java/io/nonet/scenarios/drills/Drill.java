@@ -71,9 +71,10 @@ final class Drill implements ClusterStory, AutoCloseable {
         this.limit = Readiness.of(cluster).withSlack(Polling.READY_AGAIN);
         this.start = cluster.timeline().nanos();
         this.web = run(shipped("web"));
-        premise("its instances are healthy", await("healthy instances", WorkloadSteps.GET_HEALTHY), () -> assertThat(
-                        web.healthy())
-                .hasSize(INSTANCES));
+        premise(
+                "its instances are healthy",
+                await("healthy instances", WorkloadSteps.GET_HEALTHY),
+                () -> assertThat(web.healthy()).hasSize(INSTANCES));
         // Through an agent that stays, as applications write.
         NodeSpec client = clients().get(0);
         JobSpec job = shipped("parameterized");
@@ -146,10 +147,12 @@ final class Drill implements ClusterStory, AutoCloseable {
                                         .findFirst(),
                                 Optional::isPresent)
                         .orElseThrow());
-        check("with the mistake it is not so that " + goal, () -> assertThatThrownBy(() -> await(goal, IN_VAIN)
-                        .pollInterval(Duration.ofMillis(250))
-                        .untilAsserted(assertion))
-                .isInstanceOf(ConditionTimeoutException.class));
+        check(
+                "with the mistake it is not so that " + goal,
+                () -> assertThatThrownBy(() -> await(goal, IN_VAIN)
+                                .pollInterval(Duration.ofMillis(250))
+                                .untilAsserted(assertion))
+                        .isInstanceOf(ConditionTimeoutException.class));
         Notes.incident(
                 cluster.timeline(),
                 "The mistake was made on purpose. It shows in the log of " + service.label() + " on " + node.name()
@@ -184,8 +187,9 @@ final class Drill implements ClusterStory, AutoCloseable {
                 KnownDifference.CONSUL_MULTIPLIER.noteOn(cluster.timeline());
             }
             if (allowed != Loss.WRITES) {
-                check(agent.title() + " has every write that it acknowledged", () -> assertThat(lost)
-                        .isEmpty());
+                check(
+                        agent.title() + " has every write that it acknowledged",
+                        () -> assertThat(lost).isEmpty());
             }
         });
         measure("requests", requests.requests().size(), "requests");
@@ -193,8 +197,9 @@ final class Drill implements ClusterStory, AutoCloseable {
             measure("failed-requests", requests.failures().size(), "requests");
         }
         if (allowed == Loss.NOTHING) {
-            check("no request failed", TimingError.unless(() -> assertThat(requests.failures())
-                    .isEmpty()));
+            check(
+                    "no request failed",
+                    TimingError.unless(() -> assertThat(requests.failures()).isEmpty()));
         }
     }
 

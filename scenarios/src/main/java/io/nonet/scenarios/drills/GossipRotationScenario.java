@@ -55,9 +55,10 @@ record GossipRotationScenario(Cluster cluster, Story story) implements ClusterSt
             drill.reached(GOAL, () -> requireMember(away));
             operator().rotateGossip(Agent.NOMAD);
             // A failure must quote no key.
-            check("each system has one key, which is new", () -> assertThat(
-                            keys().stream().map(key -> old.contains(key) ? "old" : "new"))
-                    .containsExactly("new", "new"));
+            check(
+                    "each system has one key, which is new",
+                    () -> assertThat(keys().stream().map(key -> old.contains(key) ? "old" : "new"))
+                            .containsExactly("new", "new"));
             drill.finish(Drill.Loss.NOTHING);
         }
     }
@@ -85,9 +86,10 @@ record GossipRotationScenario(Cluster cluster, Story story) implements ClusterSt
                 "kill the Consul agent of " + node.name(),
                 new ProcessFault(node.name(), Service.CONSUL, ProcessFault.Action.KILL));
         premise("it no longer answers", killed::awaitEffect);
-        premise("the servers count it as failed", await("a failed member", Polling.READY_AGAIN), () -> assertThat(
-                        alive())
-                .doesNotContain(node.name()));
+        premise(
+                "the servers count it as failed",
+                await("a failed member", Polling.READY_AGAIN),
+                () -> assertThat(alive()).doesNotContain(node.name()));
         return killed;
     }
 

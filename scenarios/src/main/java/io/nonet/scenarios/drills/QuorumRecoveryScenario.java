@@ -82,9 +82,10 @@ record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterSt
                 operator().withoutWaiting().replaceNodes(lost.name());
             }
             drill.finish(Drill.Loss.WRITES);
-            check("the writes that it had before the loss are there", () -> assertThat(
-                            WriteTraffic.readAll(cluster, system.agent()))
-                    .containsAllEntriesOf(old));
+            check(
+                    "the writes that it had before the loss are there",
+                    () -> assertThat(WriteTraffic.readAll(cluster, system.agent()))
+                            .containsAllEntriesOf(old));
         }
     }
 
@@ -93,16 +94,20 @@ record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterSt
         NodeSpec leader = leader(system.agent());
         NodeSpec survivor = without(leader, system.servers()).get(0);
         Map<String, String> old = drill.writes(system.agent()).acknowledged();
-        premise(survivor.name() + " has the writes so far", await("the writes", SOON), () -> assertThat(
-                        WriteTraffic.readAllFrom(cluster, system.agent(), survivor))
-                .containsAllEntriesOf(old));
+        premise(
+                survivor.name() + " has the writes so far",
+                await("the writes", SOON),
+                () -> assertThat(WriteTraffic.readAllFrom(cluster, system.agent(), survivor))
+                        .containsAllEntriesOf(old));
         for (NodeSpec lost : without(survivor, system.servers())) {
             step("lose " + lost.name() + " for good", Machine.of(cluster, lost)::powerOff);
             cluster.timeline().record(new Observation.NodeState(lost.name(), Optional.empty(), Observation.State.DOWN));
         }
-        premise(survivor.name() + " knows no leader", await("no leader", SOON), () -> assertThatThrownBy(
-                        () -> system.leader(List.of(survivor)))
-                .isInstanceOf(NoAgreedLeaderException.class));
+        premise(
+                survivor.name() + " knows no leader",
+                await("no leader", SOON),
+                () -> assertThatThrownBy(() -> system.leader(List.of(survivor)))
+                        .isInstanceOf(NoAgreedLeaderException.class));
         return survivor;
     }
 

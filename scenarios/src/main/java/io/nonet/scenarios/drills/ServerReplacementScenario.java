@@ -54,8 +54,9 @@ record ServerReplacementScenario(Cluster cluster, Story story) implements Cluste
             }
             drill.reached(GOAL, () -> AgentSystem.all(cluster).forEach(system -> requireOnlyNewVoters(system, old)));
             drill.finish(Drill.Loss.NOTHING);
-            check("the same tasks still run", () -> assertThat(drill.web.runningIds())
-                    .isEqualTo(allocations));
+            check(
+                    "the same tasks still run",
+                    () -> assertThat(drill.web.runningIds()).isEqualTo(allocations));
         }
     }
 

@@ -54,9 +54,11 @@ record SnapshotRebuildScenario(Cluster cluster, Story story) implements ClusterS
                 missing.entrySet()
                         .removeAll(WriteTraffic.readAll(cluster, agent).entrySet());
                 measure(agent.label() + "-entries-compared", stored.size(), "entries");
-                check(agent.title() + " has all that it had at the snapshot", () -> assertThat(missing.size())
-                        .as("entries that are missing or differ")
-                        .isZero());
+                check(
+                        agent.title() + " has all that it had at the snapshot",
+                        () -> assertThat(missing.size())
+                                .as("entries that are missing or differ")
+                                .isZero());
             });
             drill.finish(Drill.Loss.WRITES);
         }
@@ -100,9 +102,10 @@ record SnapshotRebuildScenario(Cluster cluster, Story story) implements ClusterS
                         .filter(node -> !node.is(Role.NOMAD_CLIENT))
                         .map(NodeSpec::name)
                         .toArray(String[]::new));
-        premise("Nomad has lost the variable", await("an answer", SOON), () -> assertThat(
-                        cluster.nomad().variables().list())
-                .isEmpty());
+        premise(
+                "Nomad has lost the variable",
+                await("an answer", SOON),
+                () -> assertThat(cluster.nomad().variables().list()).isEmpty());
     }
 
     private void requireVariable(Map<String, String> items) {

@@ -68,9 +68,11 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
 
     /** Checks after the drain that no task process is left, but those of system jobs that stay. */
     public void checkNoTaskRuns() {
-        check("no drained task still runs on the client", () -> assertThat(taskProcesses())
-                .as("task processes on %s", node.name())
-                .hasSize(spec.ignoreSystemJobs() ? systemJobs().size() : 0));
+        check(
+                "no drained task still runs on the client",
+                () -> assertThat(taskProcesses())
+                        .as("task processes on %s", node.name())
+                        .hasSize(spec.ignoreSystemJobs() ? systemJobs().size() : 0));
     }
 
     /** Makes the client eligible for new work. */

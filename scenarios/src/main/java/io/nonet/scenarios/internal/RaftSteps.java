@@ -318,9 +318,11 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
      * @return when they agreed on the new leader, on the timeline
      */
     private long awaitElection(String step, List<NodeSpec> others, long oldTerm, Injection fault, Bound bound) {
-        NodeSpec newLeader = step(step, () -> await("a leader that " + listed(others) + " agree on", bound.twice())
-                .pollInterval(PRECISION)
-                .until(() -> system.leader(others), others::contains));
+        NodeSpec newLeader = step(
+                step,
+                () -> await("a leader that " + listed(others) + " agree on", bound.twice())
+                        .pollInterval(PRECISION)
+                        .until(() -> system.leader(others), others::contains));
         long elected = now();
         measure("election-time", Duration.ofNanos(elected - fault.orderedAt()), bound);
         // At once, because it records the new leader, and the caller's next step can take seconds.
@@ -329,10 +331,11 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     public NodeSpec awaitAgreedLeader(Bound bound) {
-        return step("wait until all servers agree on a leader", () -> await(
-                        "a leader that all servers agree on", bound.twice())
-                .pollInterval(PRECISION)
-                .until(system::leader, leader -> true));
+        return step(
+                "wait until all servers agree on a leader",
+                () -> await("a leader that all servers agree on", bound.twice())
+                        .pollInterval(PRECISION)
+                        .until(system::leader, leader -> true));
     }
 
     public void measureWriteOutage(WriteTraffic traffic, Injection fault, Bound election) {
@@ -378,14 +381,19 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
 
     /** Checks that none of these servers leads. An old leader takes a while to step down. */
     public void checkNoLeader(List<NodeSpec> servers) {
-        premise("the servers log their state in Raft", await("a state in each log", soon()), () -> assertThat(servers)
-                .as("servers whose log_level is at most INFO")
-                .allMatch(server -> log(server).lastState().isPresent()));
+        premise(
+                "the servers log their state in Raft",
+                await("a state in each log", soon()),
+                () -> assertThat(servers)
+                        .as("servers whose log_level is at most INFO")
+                        .allMatch(server -> log(server).lastState().isPresent()));
         check(
                 "none of " + listed(servers) + " leads",
-                Safety.within(await("no leader among " + listed(servers), soon()), () -> assertThat(servers)
-                        .extracting(server -> log(server).lastState())
-                        .isSubsetOf(Optional.of("follower"), Optional.of("candidate"))));
+                Safety.within(
+                        await("no leader among " + listed(servers), soon()),
+                        () -> assertThat(servers)
+                                .extracting(server -> log(server).lastState())
+                                .isSubsetOf(Optional.of("follower"), Optional.of("candidate"))));
     }
 
     private RaftLog log(NodeSpec server) {
@@ -420,18 +428,22 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
             int enough = traffic.attempts() + ENOUGH_ATTEMPTS * isolated.size();
             premise("clients kept trying to write to " + listed(isolated), () -> traffic.awaitAttempts(enough));
         }
-        check(listed(isolated) + " acknowledged no write", () -> assertThat(traffic.acknowledged())
-                .as("acknowledged writes that can be lost, since no majority has them")
-                .isEmpty());
+        check(
+                listed(isolated) + " acknowledged no write",
+                () -> assertThat(traffic.acknowledged())
+                        .as("acknowledged writes that can be lost, since no majority has them")
+                        .isEmpty());
     }
 
     /** Stops the writes, and checks that every one was acknowledged. */
     public void checkNoWriteFailed(WriteTraffic traffic, Injection fault) {
         step("stop the writes", traffic::close);
         measure("longest-write-gap", traffic.longestGapAfter(fault.orderedAt()).toNanos() / 1e9, "s");
-        check("no write failed", TimingError.unless(() -> assertThat(traffic.attempts())
-                .as("writes sent, expected as many as were acknowledged")
-                .isEqualTo(traffic.acknowledged().size())));
+        check(
+                "no write failed",
+                TimingError.unless(() -> assertThat(traffic.attempts())
+                        .as("writes sent, expected as many as were acknowledged")
+                        .isEqualTo(traffic.acknowledged().size())));
     }
 
     /**
@@ -444,20 +456,21 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
         step("heal the network", fault::heal);
         step("wait until all links work again", fault::awaitHealed);
         AtomicLong leavingSince = new AtomicLong(Long.MAX_VALUE);
-        Optional<NodeSpec> agreed = step("wait until all servers agree on a leader", () -> await(
-                        "a leader that all servers agree on", bound.twice())
-                .until(
-                        () -> {
-                            if (showsAServerAsLeaving()) {
-                                leavingSince.accumulateAndGet(now(), Math::min);
-                            } else {
-                                leavingSince.set(Long.MAX_VALUE);
-                            }
-                            return now() - leavingSince.get() > AgentTimers.LONGEST_LEAVE.toNanos()
-                                    ? Optional.<NodeSpec>empty()
-                                    : Optional.of(system.leader());
-                        },
-                        any -> true));
+        Optional<NodeSpec> agreed = step(
+                "wait until all servers agree on a leader",
+                () -> await("a leader that all servers agree on", bound.twice())
+                        .until(
+                                () -> {
+                                    if (showsAServerAsLeaving()) {
+                                        leavingSince.accumulateAndGet(now(), Math::min);
+                                    } else {
+                                        leavingSince.set(Long.MAX_VALUE);
+                                    }
+                                    return now() - leavingSince.get() > AgentTimers.LONGEST_LEAVE.toNanos()
+                                            ? Optional.<NodeSpec>empty()
+                                            : Optional.of(system.leader());
+                                },
+                                any -> true));
         if (agreed.isEmpty()) {
             awaitReady();
             return leader();
@@ -496,10 +509,13 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
         }
         check(
                 "all servers have the same data",
-                Safety.within(await("the same data on all servers", toCatchUp), () -> assertThat(Set.copyOf(
-                                system.servers().stream().map(this::readFrom).toList()))
-                        .as("different data sets on the servers")
-                        .hasSize(1)));
+                Safety.within(
+                        await("the same data on all servers", toCatchUp),
+                        () -> assertThat(Set.copyOf(system.servers().stream()
+                                        .map(this::readFrom)
+                                        .toList()))
+                                .as("different data sets on the servers")
+                                .hasSize(1)));
     }
 
     private Map<String, String> readFrom(NodeSpec server) {

@@ -67,8 +67,12 @@ public final class WriteTraffic implements AutoCloseable {
 
     /** A writer that uses the agent on a node, and waits this long for each answer. */
     public static Writer writer(Cluster cluster, Agent agent, NodeSpec node, Duration callTimeout) {
-        return writer(cluster, agent, node, callTimeout, () -> JobParser.of(ShippedJobFiles.read("parameterized"))
-                .parse(cluster.nomad(node)));
+        return writer(
+                cluster,
+                agent,
+                node,
+                callTimeout,
+                () -> JobParser.of(ShippedJobFiles.read("parameterized")).parse(cluster.nomad(node)));
     }
 
     /** Returns a writer that writes copies of this job to Nomad. */
@@ -81,8 +85,9 @@ public final class WriteTraffic implements AutoCloseable {
         NomadClient nomad = cluster.nomad(node);
         JobSpec job = original.get();
         NomadClient withTimeout = nomad.withCallTimeout(callTimeout);
-        return (key, value) -> withTimeout.jobs().run(job.with(json -> json.put("ID", JOBS + key)
-                .put("Name", value)));
+        return (key, value) -> withTimeout
+                .jobs()
+                .run(job.with(json -> json.put("ID", JOBS + key).put("Name", value)));
     }
 
     /**
@@ -156,9 +161,10 @@ public final class WriteTraffic implements AutoCloseable {
     }
 
     public void awaitAcknowledged(long since, int count) {
-        await(count + " acknowledged writes", SOON).untilAsserted(() -> assertThat(acknowledgedSince(since))
-                .as("acknowledged writes")
-                .isGreaterThanOrEqualTo(count));
+        await(count + " acknowledged writes", SOON)
+                .untilAsserted(() -> assertThat(acknowledgedSince(since))
+                        .as("acknowledged writes")
+                        .isGreaterThanOrEqualTo(count));
     }
 
     public void awaitAttempts(int count) {

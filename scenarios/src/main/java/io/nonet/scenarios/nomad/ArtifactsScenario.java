@@ -42,8 +42,9 @@ record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
             check(
                     "the task ran the downloaded script",
                     () -> assertThat(Task.of(job, GROUP).output()).containsExactly("as it was published"));
-            check("the task succeeded", () -> assertThat(Task.of(job, GROUP).exitCode())
-                    .isEqualTo("0"));
+            check(
+                    "the task succeeded",
+                    () -> assertThat(Task.of(job, GROUP).exitCode()).isEqualTo("0"));
         }
     }
 
@@ -53,10 +54,12 @@ record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
         try (var server = serve("echo tampered with\n")) {
             RunningJob job = runToEnd(server);
             Task task = Task.of(job, GROUP);
-            check("the task failed", () -> assertThat(task.allocation().clientStatus())
-                    .isEqualTo("failed"));
-            check("it failed because of the checksum", () -> assertThat(reason(task))
-                    .contains("Checksums did not match"));
+            check(
+                    "the task failed",
+                    () -> assertThat(task.allocation().clientStatus()).isEqualTo("failed"));
+            check(
+                    "it failed because of the checksum",
+                    () -> assertThat(reason(task)).contains("Checksums did not match"));
             check("the script was not started", () -> assertThat(task.events()).doesNotContain("Started"));
         }
     }
@@ -88,9 +91,10 @@ record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
         RunningJob job = step(
                 "run a job that downloads the script",
                 () -> RunningJob.run(cluster, shipped("artifact").withMeta("server", url)));
-        step("wait until its task has ended", await("end of " + job.id(), SOON), () -> assertThat(
-                        Task.of(job, GROUP).state().state())
-                .isEqualTo("dead"));
+        step(
+                "wait until its task has ended",
+                await("end of " + job.id(), SOON),
+                () -> assertThat(Task.of(job, GROUP).state().state()).isEqualTo("dead"));
         return job;
     }
 }

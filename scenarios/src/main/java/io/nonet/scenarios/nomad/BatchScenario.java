@@ -51,8 +51,10 @@ record BatchScenario(Cluster cluster, Story story) implements BatchWork {
         awaitEnded(sysbatch.id(), KNOWN);
         List<String> clients = names(clients());
         checkEachRanOnce(clients);
-        check("each client ran its own task", () -> assertThat(clients)
-                .allSatisfy(client -> assertThat(marks().values(client)).containsOnly(client)));
+        check(
+                "each client ran its own task",
+                () -> assertThat(clients)
+                        .allSatisfy(client -> assertThat(marks().values(client)).containsOnly(client)));
     }
 
     @Test
@@ -62,22 +64,26 @@ record BatchScenario(Cluster cluster, Story story) implements BatchWork {
         Jobs jobs = cluster.nomad().jobs();
         Map<String, String> sent =
                 Map.of("bread", "two loaves", "milk", "a litre of milk", "salt", "ünicode & \"quotes\"");
-        List<String> dispatched = step("dispatch the job three times", () -> sent.entrySet().stream()
-                .map(unit -> dispatch(job, unit.getKey(), unit.getValue()))
-                .toList());
+        List<String> dispatched = step(
+                "dispatch the job three times",
+                () -> sent.entrySet().stream()
+                        .map(unit -> dispatch(job, unit.getKey(), unit.getValue()))
+                        .toList());
         dispatched.forEach(id -> awaitEnded(id, KNOWN));
         checkEachRanOnce(sent.keySet());
-        sent.forEach((unit, payload) ->
-                check("the task for " + unit + " got its payload", () -> assertThat(marks().values(unit))
-                        .containsOnly(payload)));
-        check("Nomad refuses a dispatch without the required meta", () -> assertThatThrownBy(
-                        () -> jobs.dispatch(job.id(), new byte[] {1}, Map.of()))
-                .isInstanceOf(ApiException.class)
-                .hasMessageContaining("required meta keys: [unit]"));
-        check("Nomad refuses a dispatch without a payload", () -> assertThatThrownBy(
-                        () -> jobs.dispatch(job.id(), new byte[0], Map.of("unit", "nothing")))
-                .isInstanceOf(ApiException.class)
-                .hasMessageContaining("Payload is not provided but required"));
+        sent.forEach((unit, payload) -> check(
+                "the task for " + unit + " got its payload",
+                () -> assertThat(marks().values(unit)).containsOnly(payload)));
+        check(
+                "Nomad refuses a dispatch without the required meta",
+                () -> assertThatThrownBy(() -> jobs.dispatch(job.id(), new byte[] {1}, Map.of()))
+                        .isInstanceOf(ApiException.class)
+                        .hasMessageContaining("required meta keys: [unit]"));
+        check(
+                "Nomad refuses a dispatch without a payload",
+                () -> assertThatThrownBy(() -> jobs.dispatch(job.id(), new byte[0], Map.of("unit", "nothing")))
+                        .isInstanceOf(ApiException.class)
+                        .hasMessageContaining("Payload is not provided but required"));
     }
 
     @Test
@@ -92,8 +98,9 @@ record BatchScenario(Cluster cluster, Story story) implements BatchWork {
         children(periodic.id()).forEach(child -> awaitEnded(child.id(), KNOWN));
         Set<String> children =
                 children(periodic.id()).stream().map(BatchWork::unitOfRun).collect(toSet());
-        check("no two runs overlapped", () -> assertThat(marks().maxConcurrent())
-                .isEqualTo(1));
+        check(
+                "no two runs overlapped",
+                () -> assertThat(marks().maxConcurrent()).isEqualTo(1));
         checkEachRanOnce(children);
         check(
                 "no run started after the job was stopped",
@@ -107,13 +114,17 @@ record BatchScenario(Cluster cluster, Story story) implements BatchWork {
     void aTaskThatFailsTwiceIsRetriedUntilItSucceeds() {
         RunningJob retried = run(shipped("retries"));
         awaitEnded(retried.id(), KNOWN);
-        check("the task ran three times", () -> assertThat(marks().timesBegun(Set.of()))
-                .isEqualTo(Map.of("retried", 3)));
-        check("one attempt succeeded", () -> assertThat(marks().timesDone(Set.of()))
-                .isEqualTo(Map.of("retried", 1)));
-        check("all attempts ran in one allocation", () -> assertThat(retried.allocations())
-                .extracting(Allocation::clientStatus)
-                .containsExactly("complete"));
+        check(
+                "the task ran three times",
+                () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(Map.of("retried", 3)));
+        check(
+                "one attempt succeeded",
+                () -> assertThat(marks().timesDone(Set.of())).isEqualTo(Map.of("retried", 1)));
+        check(
+                "all attempts ran in one allocation",
+                () -> assertThat(retried.allocations())
+                        .extracting(Allocation::clientStatus)
+                        .containsExactly("complete"));
     }
 
     @Test
@@ -126,16 +137,19 @@ record BatchScenario(Cluster cluster, Story story) implements BatchWork {
                 () -> assertThat(retried.allocations())
                         .extracting(Allocation::clientStatus)
                         .containsExactly("failed", "failed", "failed"));
-        check("each allocation failed on another client", () -> assertThat(retried.allocations())
-                .extracting(Allocation::nodeName)
-                .doesNotHaveDuplicates());
+        check(
+                "each allocation failed on another client",
+                () -> assertThat(retried.allocations())
+                        .extracting(Allocation::nodeName)
+                        .doesNotHaveDuplicates());
         awaitEnded(retried.id(), KNOWN);
         check(
                 "each allocation ran the task three times, then Nomad gave up",
                 Safety.within(
                         await("attempts", SOON).during(STABLE_TIME),
                         () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(Map.of("retried", 9))));
-        check("no attempt succeeded", () -> assertThat(marks().timesDone(Set.of("retried")))
-                .isEqualTo(Map.of("retried", 0)));
+        check(
+                "no attempt succeeded",
+                () -> assertThat(marks().timesDone(Set.of("retried"))).isEqualTo(Map.of("retried", 0)));
     }
 }

@@ -50,12 +50,15 @@ record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWor
         RunningJob batch = runBatchAndAwaitUnits(UNIT_TIME);
         String client = clients().get(0).name();
         Set<String> interrupted = powerOffClient(client, replacement, Set.of(), () -> List.of(batch.id()));
-        premise("the client was running two units of work", () -> assertThat(interrupted)
-                .hasSize(2));
+        premise(
+                "the client was running two units of work",
+                () -> assertThat(interrupted).hasSize(2));
         Map<String, Integer> done = marks().timesDone(UNITS);
-        check("every unit of work was done", () -> assertThat(done)
-                .hasSize(UNITS.size())
-                .allSatisfy((unit, times) -> assertThat(times).isPositive()));
+        check(
+                "every unit of work was done",
+                () -> assertThat(done)
+                        .hasSize(UNITS.size())
+                        .allSatisfy((unit, times) -> assertThat(times).isPositive()));
         measure(
                 "units-done-more-than-once",
                 done.values().stream().filter(times -> times > 1).toList().size(),
@@ -78,20 +81,25 @@ record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWor
                 cluster.nomad().jobs().history(due.id()).allocations().get(0).nodeName();
 
         Set<String> interrupted = powerOffClient(client, replacement, Set.of(client), () -> {
-            check("Nomad launched no second run of the periodic job", () -> assertThat(children(periodic.id()))
-                    .hasSize(1));
+            check(
+                    "Nomad launched no second run of the periodic job",
+                    () -> assertThat(children(periodic.id())).hasSize(1));
             step("stop the periodic job", () -> cluster.nomad().jobs().stop(periodic.id(), false));
             Stream<String> orders = children(dispatched.id()).stream().map(JobStub::id);
             return Stream.concat(orders, Stream.of(due.id(), sysbatch.id())).toList();
         });
-        premise("the client was running the periodic job and its own sysbatch task", () -> assertThat(interrupted)
-                .contains(BatchWork.unitOfRun(due), client));
+        premise(
+                "the client was running the periodic job and its own sysbatch task",
+                () -> assertThat(interrupted).contains(BatchWork.unitOfRun(due), client));
         Map<String, Integer> done = marks().timesDone(Set.of(client));
-        check("the dead client's own sysbatch task was not done", () -> assertThat(done)
-                .containsEntry(client, 0));
-        check("all other units of work were done once", () -> assertThat(done)
-                .hasSize(1 + ORDERS.size() + clients)
-                .allSatisfy((unit, times) -> assertThat(times).isEqualTo(unit.equals(client) ? 0 : 1)));
+        check(
+                "the dead client's own sysbatch task was not done",
+                () -> assertThat(done).containsEntry(client, 0));
+        check(
+                "all other units of work were done once",
+                () -> assertThat(done)
+                        .hasSize(1 + ORDERS.size() + clients)
+                        .allSatisfy((unit, times) -> assertThat(times).isEqualTo(unit.equals(client) ? 0 : 1)));
     }
 
     /** Waits for heartbeats. Must come first: work would be done while this waits. */
@@ -129,8 +137,9 @@ record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWor
                     () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(begun));
             new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs(cluster.timeline());
             jobsToAwait.get().forEach(job -> awaitEnded(job, UNIT_TIME.plus(KNOWN)));
-            check("only interrupted work was started again", () -> assertThat(marks().timesBegun(Set.of()))
-                    .isEqualTo(begun));
+            check(
+                    "only interrupted work was started again",
+                    () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(begun));
             before = marks();
         }
         awaitReturn(client, there, before);
@@ -143,12 +152,14 @@ record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWor
         Machine machine = Machine.of(cluster, client);
         check(
                 "no task runs on " + client + " any more",
-                Safety.within(await("no task process on " + client, SOON.plus(KILL_TIMEOUT)), () -> assertThat(
-                                MachineProcess.matching(machine, MachineProcess.EXECUTOR))
-                        .isEmpty()));
+                Safety.within(
+                        await("no task process on " + client, SOON.plus(KILL_TIMEOUT)),
+                        () -> assertThat(MachineProcess.matching(machine, MachineProcess.EXECUTOR))
+                                .isEmpty()));
         List<String> since = marks().allocationsBegunSince(before);
         measure("units-restarted-by-returned-client", since.size(), "units");
-        check("no new allocation started work after the client's return", () -> assertThat(since)
-                .isSubsetOf(lost));
+        check(
+                "no new allocation started work after the client's return",
+                () -> assertThat(since).isSubsetOf(lost));
     }
 }

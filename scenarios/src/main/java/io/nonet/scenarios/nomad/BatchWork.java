@@ -87,9 +87,11 @@ interface BatchWork extends ClusterStory {
     }
 
     default void awaitEnded(String id, Duration limit) {
-        step("wait until job " + id + " has ended", await("end of job " + id, limit), () -> assertThat(
-                        cluster().nomad().jobs().read(id).map(Job::status))
-                .hasValue("dead"));
+        step(
+                "wait until job " + id + " has ended",
+                await("end of job " + id, limit),
+                () -> assertThat(cluster().nomad().jobs().read(id).map(Job::status))
+                        .hasValue("dead"));
     }
 
     /** The jobs that Nomad launched from a parameterized or periodic one. */
@@ -107,12 +109,16 @@ interface BatchWork extends ClusterStory {
     default void checkEachRanOnce(Collection<String> units) {
         Map<String, Integer> once = units.stream().collect(toMap(Function.identity(), unit -> 1));
         Marks marks = marks();
-        check("each unit of work was started once", () -> assertThat(marks.timesBegun(units))
-                .as("starts of each unit of work")
-                .isEqualTo(once));
-        check("each unit of work was done once", () -> assertThat(marks.timesDone(units))
-                .as("completions of each unit of work")
-                .isEqualTo(once));
+        check(
+                "each unit of work was started once",
+                () -> assertThat(marks.timesBegun(units))
+                        .as("starts of each unit of work")
+                        .isEqualTo(once));
+        check(
+                "each unit of work was done once",
+                () -> assertThat(marks.timesDone(units))
+                        .as("completions of each unit of work")
+                        .isEqualTo(once));
     }
 
     /** What batch jobs wrote to Consul about their units of work, in the order of writing. Shows how often each unit was begun and done. */

@@ -50,8 +50,9 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
             Set<String> allocations = web.runningIds();
             NodeSpec client = cluster.topology().node(web.running().get(0).nodeName());
             List<MachineProcess> processes = processes(client);
-            premise("the task runs as one process on " + client.name(), () -> assertThat(processes)
-                    .hasSize(1));
+            premise(
+                    "the task runs as one process on " + client.name(),
+                    () -> assertThat(processes).hasSize(1));
             List<String> instances = instances(web);
             premise("Consul lists one instance", () -> assertThat(instances).hasSize(1));
             try (var traffic = workload.askFor(web.id())) {
@@ -62,8 +63,9 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
                             assertThat(web.runningIds()).as("allocations").isEqualTo(allocations);
                             assertThat(processes(client)).as("processes").isEqualTo(processes);
                         }));
-                check("Consul lists exactly one instance, the same as before", () -> assertThat(instances(web))
-                        .isEqualTo(instances));
+                check(
+                        "Consul lists exactly one instance, the same as before",
+                        () -> assertThat(instances(web)).isEqualTo(instances));
                 check("the instance passes its checks", () -> assertThat(web).hasHealthyAllocations(1));
                 workload.enoughAnswers("at the end", traffic, now());
                 workload.noneFailed(traffic);
@@ -81,8 +83,10 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
             premise("the agent runs as a new process", restart::awaitEffect);
             long up = now();
             measure("time-without-agent", Duration.ofNanos(up - restart.orderedAt()), bound);
-            premise("clients sent requests while there was no agent", () -> assertThat(traffic.requests())
-                    .anyMatch(request -> request.startNanos() > down && request.startNanos() < up));
+            premise(
+                    "clients sent requests while there was no agent",
+                    () -> assertThat(traffic.requests())
+                            .anyMatch(request -> request.startNanos() > down && request.startNanos() < up));
         }
     }
 

@@ -83,8 +83,9 @@ final class DrainWatch implements ClusterStory {
     private void during(Runnable drain, Runnable meanwhile) {
         Parallel.run(List.of(drain, () -> {
             // Until then Nomad may report an earlier drain as complete.
-            await("the start of the drain", SOON).until(() -> drains.stream()
-                    .noneMatch(each -> registered(each.node()).isEligible()));
+            await("the start of the drain", SOON)
+                    .until(() -> drains.stream()
+                            .noneMatch(each -> registered(each.node()).isEligible()));
             meanwhile.run();
         }));
     }
@@ -142,16 +143,18 @@ final class DrainWatch implements ClusterStory {
                             .extracting(Allocation::desiredStatus)
                             .containsOnly("stop"));
             Duration told = since(start);
-            check("Nomad did not stop all of them before the deadline", () -> assertThat(told)
-                    .isGreaterThanOrEqualTo(SHORT_DEADLINE));
+            check(
+                    "Nomad did not stop all of them before the deadline",
+                    () -> assertThat(told).isGreaterThanOrEqualTo(SHORT_DEADLINE));
             measure("time-until-told-to-stop", told, STOPPED_AT_DEADLINE);
         });
     }
 
     /** @param checkStop gets the start of the drain, on the timeline */
     private void checkForcedMove(WorkloadSteps workload, RunningJob web, Runnable drain, LongConsumer checkStop) {
-        premise("more than one allocation runs on the client", () -> assertThat(leaving)
-                .hasSizeGreaterThan(1));
+        premise(
+                "more than one allocation runs on the client",
+                () -> assertThat(leaving).hasSizeGreaterThan(1));
         try (var traffic = workload.askFor("web")) {
             long start = now();
             during(drain, () -> {
@@ -161,18 +164,22 @@ final class DrainWatch implements ClusterStory {
             workload.awaitHealthy(web, COUNT);
             workload.enoughAnswers("after the drain", traffic, now());
             workload.someMayHaveFailed("instances stop before their replacements are healthy", traffic);
-            check("no instance runs on the drained client", () -> assertThat(web.running())
-                    .extracting(Allocation::nodeName)
-                    .doesNotContainAnyElementsOf(drained()));
+            check(
+                    "no instance runs on the drained client",
+                    () -> assertThat(web.running())
+                            .extracting(Allocation::nodeName)
+                            .doesNotContainAnyElementsOf(drained()));
         }
     }
 
     /** Goes by the order in which Nomad's servers last changed the allocations' desired status. */
     void checkSystemJobStoppedLast(RunningJob system) {
-        check("the system job was stopped last", () -> assertThat(leavingNow().stream()
-                        .max(Comparator.comparingLong(Allocation::allocModifyIndex))
-                        .map(Allocation::jobId))
-                .hasValue(system.id()));
+        check(
+                "the system job was stopped last",
+                () -> assertThat(leavingNow().stream()
+                                .max(Comparator.comparingLong(Allocation::allocModifyIndex))
+                                .map(Allocation::jobId))
+                        .hasValue(system.id()));
     }
 
     void checkNoTaskRuns() {
@@ -190,9 +197,11 @@ final class DrainWatch implements ClusterStory {
         for (Drain drain : drains) {
             drain.awaitComplete();
             drain.checkNoTaskRuns();
-            check("Consul lists no service on the drained client", () -> assertThat(workload.servicesOn(drain.node()))
-                    .as("services on %s in Consul", drain.node().name())
-                    .isEmpty());
+            check(
+                    "Consul lists no service on the drained client",
+                    () -> assertThat(workload.servicesOn(drain.node()))
+                            .as("services on %s in Consul", drain.node().name())
+                            .isEmpty());
         }
     }
 
@@ -205,14 +214,18 @@ final class DrainWatch implements ClusterStory {
     /** Checks that all slow requests got full answers, also those whose task was told to stop meanwhile. */
     private void checkFinished(LongRequests requests) {
         List<Ended> ended = step("wait until the slow requests have ended", requests::await);
-        premise("Nomad stopped a task while it was answering", () -> assertThat(ended)
-                .anyMatch(one -> Task.of(cluster.nomad(), one.allocation()).stream()
-                        .flatMap(task -> task.stopRequestedAt().stream())
-                        .anyMatch(told -> told.isBefore(one.at()))));
-        check("every slow request got its full answer", TimingError.unless(() -> assertThat(ended)
-                .allSatisfy(one -> assertThat(one.answer().body())
-                        .as(one.answer().toString())
-                        .isEqualTo(("all of " + one.allocation() + "\n").repeat(SLOW_LINES)))));
+        premise(
+                "Nomad stopped a task while it was answering",
+                () -> assertThat(ended)
+                        .anyMatch(one -> Task.of(cluster.nomad(), one.allocation()).stream()
+                                .flatMap(task -> task.stopRequestedAt().stream())
+                                .anyMatch(told -> told.isBefore(one.at()))));
+        check(
+                "every slow request got its full answer",
+                TimingError.unless(() -> assertThat(ended)
+                        .allSatisfy(one -> assertThat(one.answer().body())
+                                .as(one.answer().toString())
+                                .isEqualTo(("all of " + one.allocation() + "\n").repeat(SLOW_LINES)))));
     }
 
     private List<String> drained() {

@@ -88,19 +88,23 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
                         () -> assertThat(Task.of(job, driver).output()).contains(READY)));
         EXPECTED_OUTPUT.forEach((driver, lines) -> {
             Task task = Task.of(job, driver);
-            check("the " + driver + " task is isolated as expected", () -> assertThat(task.output())
-                    .isEqualTo(lines));
-            check("Nomad logs stderr of the " + driver + " task separately", () -> assertThat(task.errors())
-                    .containsExactly("a complaint"));
+            check(
+                    "the " + driver + " task is isolated as expected",
+                    () -> assertThat(task.output()).isEqualTo(lines));
+            check(
+                    "Nomad logs stderr of the " + driver + " task separately",
+                    () -> assertThat(task.errors()).containsExactly("a complaint"));
         });
         step("stop the job", () -> job.stop(SOON));
         awaitEnded(job);
         EXPECTED_OUTPUT.keySet().forEach(driver -> {
             Task task = Task.of(job, driver);
-            check("the " + driver + " task got its kill_signal", () -> assertThat(task.output())
-                    .endsWith("asked to end"));
-            check("Nomad reports the exit code of the " + driver + " task", () -> assertThat(task.exitCode())
-                    .isEqualTo(STOPPED_BY_SIGNAL));
+            check(
+                    "the " + driver + " task got its kill_signal",
+                    () -> assertThat(task.output()).endsWith("asked to end"));
+            check(
+                    "Nomad reports the exit code of the " + driver + " task",
+                    () -> assertThat(task.exitCode()).isEqualTo(STOPPED_BY_SIGNAL));
         });
     }
 
@@ -120,13 +124,15 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
             check(
                     "with too little memory the " + driver + " task fails",
                     () -> assertThat(task.allocation().clientStatus()).isEqualTo("failed"));
-            check("the " + driver + " task was killed", () -> assertThat(task.exitCode())
-                    .isEqualTo(KILLED));
+            check(
+                    "the " + driver + " task was killed",
+                    () -> assertThat(task.exitCode()).isEqualTo(KILLED));
         }
         // Nomad 1.4.3 does not report this for the driver exec: nomad issue 10570.
-        check("Nomad reports that the container ran out of memory", () -> assertThat(
-                        Task.of(withTooLittle, "docker").lastDetails("Terminated"))
-                .containsEntry("oom_killed", "true"));
+        check(
+                "Nomad reports that the container ran out of memory",
+                () -> assertThat(Task.of(withTooLittle, "docker").lastDetails("Terminated"))
+                        .containsEntry("oom_killed", "true"));
     }
 
     @Test
@@ -139,8 +145,9 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
                 cluster.nomad().nodes().read(limited.allocation().nodeId()).orElseThrow();
         double limit = hardLimit(client, spinning.spec());
         double weighed = coresUsed(Task.of(spinning, "weighed"));
-        premise("without a hard limit the container uses more CPU", () -> assertThat(weighed)
-                .isGreaterThan(2 * limit));
+        premise(
+                "without a hard limit the container uses more CPU",
+                () -> assertThat(weighed).isGreaterThan(2 * limit));
         double held = coresUsed(limited);
         measure("cpu-used-with-hard-limit", held, "cores");
         check(
@@ -201,8 +208,9 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
         String version = cluster.topology()
                 .versions(cluster.topology().node(client.name()))
                 .nomad();
-        premise("Nomad " + version + " reports the attribute " + name, () -> assertThat(client.attributes())
-                .containsKey(name));
+        premise(
+                "Nomad " + version + " reports the attribute " + name,
+                () -> assertThat(client.attributes()).containsKey(name));
         return requireNonNull(client.attributes().get(name));
     }
 }

@@ -72,9 +72,11 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
         Replacement replacement = Replacement.expected(cluster, story);
         try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob web = workload.run("web", COUNT);
-            premise("one allocation runs on " + victim().name(), () -> assertThat(web.running())
-                    .extracting(Allocation::nodeName)
-                    .contains(victim().name()));
+            premise(
+                    "one allocation runs on " + victim().name(),
+                    () -> assertThat(web.running())
+                            .extracting(Allocation::nodeName)
+                            .contains(victim().name()));
             try (var traffic = workload.askFor("web")) {
                 powerOffAndAwaitReplacement(web, replacement);
                 workload.enoughAnswers("at the end", traffic, now());
@@ -110,17 +112,21 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
             RunningJob web = workload.run("web", COUNT);
             Set<String> before = web.runningIds();
             List<String> processes = processes();
-            premise("the task's processes run on the client", () -> assertThat(processes)
-                    .isNotEmpty());
+            premise(
+                    "the task's processes run on the client",
+                    () -> assertThat(processes).isNotEmpty());
             try (var traffic = workload.askFor("web")) {
                 String agent = Machine.of(cluster, victim()).services().processId(Service.NOMAD);
                 step(
                         "kill the Nomad agent of " + victim().name(),
                         () -> Machine.of(cluster, victim()).services().kill(Service.NOMAD));
-                step("wait until another agent runs in its place", await("another agent", SOON), () -> assertThat(
-                                Machine.of(cluster, victim()).services().processId(Service.NOMAD))
-                        .isNotEmpty()
-                        .isNotEqualTo(agent));
+                step(
+                        "wait until another agent runs in its place",
+                        await("another agent", SOON),
+                        () -> assertThat(
+                                        Machine.of(cluster, victim()).services().processId(Service.NOMAD))
+                                .isNotEmpty()
+                                .isNotEqualTo(agent));
                 awaitReady();
                 check(
                         "the same processes and allocations keep running",
@@ -131,9 +137,11 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
                 workload.enoughAnswers("at the end", traffic, now());
                 workload.noneFailed(traffic);
             }
-            step("stop the task, to see that the new agent controls it", () -> cluster.nomad()
-                    .allocations()
-                    .stop(web.runningOn(victim()).get(0).id()));
+            step(
+                    "stop the task, to see that the new agent controls it",
+                    () -> cluster.nomad()
+                            .allocations()
+                            .stop(web.runningOn(victim()).get(0).id()));
             check(
                     "the old processes ended, and the job has its full count",
                     await("a replacement", AgentsView.KNOWN_TO_SERVERS),
@@ -147,10 +155,12 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
     private void killTaskAndAwaitRestart(RunningJob web) {
         Set<String> before = web.runningIds();
         List<String> killed = processes();
-        premise("the task's processes run on the client", () -> assertThat(killed)
-                .isNotEmpty());
-        step("kill the task's processes on " + victim().name(), () -> Machine.of(cluster, victim())
-                .exec(Duration.ofSeconds(5), List.of("pkill", "-KILL", "nginx")));
+        premise(
+                "the task's processes run on the client",
+                () -> assertThat(killed).isNotEmpty());
+        step(
+                "kill the task's processes on " + victim().name(),
+                () -> Machine.of(cluster, victim()).exec(Duration.ofSeconds(5), List.of("pkill", "-KILL", "nginx")));
         long start = now();
         premise("the killed processes are gone", () -> assertThat(processes()).doesNotContainAnyElementsOf(killed));
         step("wait until the job has its full count again", await("all tasks running again", RESTARTED.twice()), () -> {
@@ -162,8 +172,9 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
                 "wait until all allocations are healthy",
                 await("all healthy", AgentsView.KNOWN_TO_SERVERS),
                 () -> assertThat(web.healthy()).hasSize(COUNT));
-        check("Nomad restarted the task in the same allocation", () -> assertThat(web.runningIds())
-                .isEqualTo(before));
+        check(
+                "Nomad restarted the task in the same allocation",
+                () -> assertThat(web.runningIds()).isEqualTo(before));
     }
 
     private void powerOffAndAwaitReplacement(RunningJob web, Replacement replacement) {

@@ -91,12 +91,14 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
         RunningJob batch = runBatchAndAwaitUnits(Duration.ofSeconds(6));
         DrainSpec how = DrainSpec.within(LATE_DEADLINE);
         DrainWatch watch = watch(how, 1);
-        premise("work is running on the client", () -> assertThat(watch.leaving())
-                .isNotEmpty());
+        premise(
+                "work is running on the client",
+                () -> assertThat(watch.leaving()).isNotEmpty());
         watch.during(() -> operator().drain(how, name(0)));
         awaitEnded(batch.id(), LATE_DEADLINE);
-        check("work on the drained client finished there", () -> assertThat(marks().finishedAllocations())
-                .containsAll(watch.leaving()));
+        check(
+                "work on the drained client finished there",
+                () -> assertThat(marks().finishedAllocations()).containsAll(watch.leaving()));
         checkEachRanOnce(UNITS);
         watch.end();
     }
@@ -108,12 +110,14 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
         RunningJob batch = runBatchAndAwaitUnits(LONG_UNITS);
         DrainSpec how = DrainSpec.within(Duration.ofSeconds(2));
         DrainWatch watch = watch(how, 1);
-        premise("work is running on the client", () -> assertThat(watch.leaving())
-                .isNotEmpty());
+        premise(
+                "work is running on the client",
+                () -> assertThat(watch.leaving()).isNotEmpty());
         watch.during(() -> operator().drain(how, name(0)));
         watch.checkNoTaskRuns();
-        check("work on the drained client did not finish", () -> assertThat(marks().finishedAllocations())
-                .doesNotContainAnyElementsOf(watch.leaving()));
+        check(
+                "work on the drained client did not finish",
+                () -> assertThat(marks().finishedAllocations()).doesNotContainAnyElementsOf(watch.leaving()));
         awaitEnded(batch.id(), LATE_DEADLINE);
         checkRedone(watch.leaving());
         watch.end();
@@ -154,17 +158,20 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
         step("wait until it is healthy", () -> web.awaitHealthy());
         DrainSpec how = DrainSpec.within(LATE_DEADLINE);
         DrainWatch watch = watch(how, 1);
-        premise("an instance runs on the client", () -> assertThat(watch.leaving())
-                .isNotEmpty());
+        premise(
+                "an instance runs on the client",
+                () -> assertThat(watch.leaving()).isNotEmpty());
         try (var traffic = ServiceTraffic.discoveringInNomad(cluster, "web")) {
             watch.during(() -> operator().drain(how, name(0)));
             watch.checkNoTaskRuns();
             step("wait until the service is healthy again", () -> web.awaitHealthy());
             traffic.awaitAnswers();
-            premise("requests were answered", () -> assertThat(traffic.answersSince(0))
-                    .isGreaterThanOrEqualTo(WorkloadSteps.ENOUGH_ANSWERS));
-            check("no request failed", TimingError.unless(() -> assertThat(traffic.failures())
-                    .isEmpty()));
+            premise(
+                    "requests were answered",
+                    () -> assertThat(traffic.answersSince(0)).isGreaterThanOrEqualTo(WorkloadSteps.ENOUGH_ANSWERS));
+            check(
+                    "no request failed",
+                    TimingError.unless(() -> assertThat(traffic.failures()).isEmpty()));
         }
         watch.end();
     }
@@ -190,11 +197,13 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
 
     /** Sets the job's count, and delays the start of its web server, so that each instance passes its check late. */
     private UnaryOperator<JobSpec> healthyAfter(Duration delay) {
-        return web -> onClients(web).withCount(COUNT).with(job -> job.withObject("/TaskGroups/0/Tasks/0/Config")
-                .put("command", "sh")
-                .putArray("args")
-                .add("-c")
-                .add("sleep " + delay.toSeconds() + "; exec nginx -c $NOMAD_TASK_DIR/nginx.conf"));
+        return web -> onClients(web)
+                .withCount(COUNT)
+                .with(job -> job.withObject("/TaskGroups/0/Tasks/0/Config")
+                        .put("command", "sh")
+                        .putArray("args")
+                        .add("-c")
+                        .add("sleep " + delay.toSeconds() + "; exec nginx -c $NOMAD_TASK_DIR/nginx.conf"));
     }
 
     /** Checks that the work of these stopped allocations was done elsewhere, on versions of Nomad that do that. */
@@ -203,9 +212,12 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
         if (VersionFacts.DROPS_DRAINED_BATCH_WORK.holdsIn(cluster.topology())) {
             // Some of these versions redo it after all, if something else makes them evaluate the job.
             Set<String> stopped = marks().interruptedUnits(begun);
-            check("all other units of work were done once, and none twice", () -> assertThat(done)
-                    .hasSameSizeAs(UNITS)
-                    .allSatisfy((unit, times) -> assertThat(times).isBetween(stopped.contains(unit) ? 0 : 1, 1)));
+            check(
+                    "all other units of work were done once, and none twice",
+                    () -> assertThat(done)
+                            .hasSameSizeAs(UNITS)
+                            .allSatisfy(
+                                    (unit, times) -> assertThat(times).isBetween(stopped.contains(unit) ? 0 : 1, 1)));
             measure("units-never-done", Collections.frequency(done.values(), 0), "units");
         } else {
             check(

@@ -47,8 +47,9 @@ record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
         ProcessFault fault = new ProcessFault(leader.name(), Service.NOMAD, Action.KILL);
         try (var death = inject("kill the leader's agent", fault)) {
             premise("the old leader no longer answers", death::awaitEffect);
-            premise("it launched the job once", () -> assertThat(launches(nomad, job))
-                    .hasSize(1));
+            premise(
+                    "it launched the job once",
+                    () -> assertThat(launches(nomad, job)).hasSize(1));
             raft.awaitElection(leader, term, death);
             Bound bound = nextLaunchBound(raft.electionTime());
             step("wait until the job is launched again", () -> awaitLaunches(nomad, job, 2, bound.twice()));
@@ -62,16 +63,19 @@ record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
         // A client that was connected to the killed server may get its work late.
         launches.forEach(launch -> awaitEnded(launch.id(), WorkloadSteps.GET_HEALTHY.plus(KNOWN)));
         checkEachRanOnce(launches.stream().map(BatchWork::unitOfRun).toList());
-        check("no launch was repeated", () -> assertThat(launches)
-                .extracting(PeriodicJobScenario::dueTime)
-                .doesNotHaveDuplicates());
+        check(
+                "no launch was repeated",
+                () -> assertThat(launches)
+                        .extracting(PeriodicJobScenario::dueTime)
+                        .doesNotHaveDuplicates());
     }
 
     /** Runs may overlap: a server without a leader does not learn that the last run has ended, and would skip the next one. */
     private JobSpec frequentJob() {
-        return withUnitsOf("periodic", Duration.ofSeconds(1)).with(job -> job.withObject("/Periodic")
-                .put("Spec", "*/" + INTERVAL + " * * * * * *")
-                .put("ProhibitOverlap", false));
+        return withUnitsOf("periodic", Duration.ofSeconds(1))
+                .with(job -> job.withObject("/Periodic")
+                        .put("Spec", "*/" + INTERVAL + " * * * * * *")
+                        .put("ProhibitOverlap", false));
     }
 
     /**

@@ -72,17 +72,20 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
         check(
                 "both groups run where the job file says",
                 () -> awaitNodes(pinned, clients().subList(1, 3), SOON));
-        check("the group with the constraint runs on the only client that meets it", () -> assertThat(
-                        allocation(pinned, "must").nodeName())
-                .isEqualTo(clients().get(1).name()));
+        check(
+                "the group with the constraint runs on the only client that meets it",
+                () -> assertThat(allocation(pinned, "must").nodeName())
+                        .isEqualTo(clients().get(1).name()));
         check(
                 "the group with the affinity runs on the preferred client",
                 () -> assertThat(allocation(pinned, "would").nodeName()).isEqualTo(preferred.name()));
 
         step("make the preferred client ineligible", () -> setEligible(preferred, false));
-        step("stop the allocation there", () -> cluster.nomad()
-                .allocations()
-                .stop(allocation(pinned, "would").id()));
+        step(
+                "stop the allocation there",
+                () -> cluster.nomad()
+                        .allocations()
+                        .stop(allocation(pinned, "would").id()));
         check(
                 "another client runs it, since an affinity is only a preference",
                 await("an allocation on another client", SOON),
@@ -90,10 +93,12 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
                         .isEqualTo(clients().get(0).name()));
 
         step("make all clients eligible", () -> setEligible(preferred, true));
-        JobPlan plan = cluster.nomad().jobs().plan(pinned.spec().with(job -> job.withObject("/TaskGroups/0")
-                .put("Count", 2)));
-        check("a plan reports that a second constrained allocation has no place", () -> assertThat(plan.failedGroups())
-                .containsOnlyKeys("must"));
+        JobPlan plan = cluster.nomad()
+                .jobs()
+                .plan(pinned.spec().with(job -> job.withObject("/TaskGroups/0").put("Count", 2)));
+        check(
+                "a plan reports that a second constrained allocation has no place",
+                () -> assertThat(plan.failedGroups()).containsOnlyKeys("must"));
     }
 
     @Test
@@ -123,25 +128,28 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
 
     /** Nomad refuses to scale a job during a deployment. */
     private void awaitDeployment(RunningJob job) {
-        step("wait until the deployment is over", await("a successful deployment", SOON), () -> assertThat(
-                        job.deployment().orElseThrow().status())
-                .isEqualTo("successful"));
+        step(
+                "wait until the deployment is over",
+                await("a successful deployment", SOON),
+                () -> assertThat(job.deployment().orElseThrow().status()).isEqualTo("successful"));
     }
 
     private void checkSpread(RunningJob job, long onEach) {
         check("the allocations are spread evenly over the clients", () -> {
             Map<String, Long> byNode = job.running().stream().collect(groupingBy(Allocation::nodeName, counting()));
-            assertThat(byNode).hasSize(clients().size()).allSatisfy((node, count) -> assertThat(count)
-                    .isEqualTo(onEach));
+            assertThat(byNode)
+                    .hasSize(clients().size())
+                    .allSatisfy((node, count) -> assertThat(count).isEqualTo(onEach));
         });
     }
 
     /** Waits until the job runs once on each of these nodes, and on no other. */
     private void awaitNodes(RunningJob job, List<NodeSpec> nodes, Duration limit) {
         List<String> names = names(nodes);
-        await(job.id() + " on " + names, limit).untilAsserted(() -> assertThat(job.running())
-                .extracting(Allocation::nodeName)
-                .containsExactlyInAnyOrderElementsOf(names));
+        await(job.id() + " on " + names, limit)
+                .untilAsserted(() -> assertThat(job.running())
+                        .extracting(Allocation::nodeName)
+                        .containsExactlyInAnyOrderElementsOf(names));
     }
 
     private static Allocation allocation(RunningJob job, String group) {

@@ -61,18 +61,23 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
                 () -> assertThat(plan.updates("agents").preemptions()).isEqualTo(clients));
 
         RunningJob system = step("run the system job", () -> RunningJob.run(cluster, spec));
-        check("the system job runs on each client", await("one on each client", SOON), () -> assertThat(
-                        system.running())
-                .extracting(Allocation::nodeName)
-                .containsExactlyInAnyOrderElementsOf(names(clients())));
+        check(
+                "the system job runs on each client",
+                await("one on each client", SOON),
+                () -> assertThat(system.running())
+                        .extracting(Allocation::nodeName)
+                        .containsExactlyInAnyOrderElementsOf(names(clients())));
         check("one allocation per client is evicted and waits for memory", () -> awaitEvicted(work, clients));
         List<Allocation> evicted = evicted(work);
-        check("each was evicted by the system job on its client", () -> assertThat(evictorByClient(evicted))
-                .isEqualTo(system.running().stream().collect(toMap(Allocation::nodeName, Allocation::id))));
+        check(
+                "each was evicted by the system job on its client",
+                () -> assertThat(evictorByClient(evicted))
+                        .isEqualTo(system.running().stream().collect(toMap(Allocation::nodeName, Allocation::id))));
         evicted.forEach(this::checkEvictedGracefully);
         evicted.forEach(allocation -> others.remove(allocation.id()));
-        check("all other allocations keep running", () -> assertThat(work.runningIds())
-                .isEqualTo(others));
+        check(
+                "all other allocations keep running",
+                () -> assertThat(work.runningIds()).isEqualTo(others));
 
         step("stop the system job", () -> cluster.nomad().jobs().stop(system.id(), false));
         check("the evicted allocations run again", () -> awaitAllPlaced(work));
@@ -83,8 +88,9 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
     void aServiceEvictsOnlyWhenItMayAndOnlyWhatIsTenLower() {
         NomadOperator operator = cluster.nomad().operator();
         SchedulerConfiguration initially = operator.schedulerConfiguration();
-        premise("services may not evict others, which is the default", () -> assertThat(initially)
-                .isEqualTo(SchedulerConfiguration.DEFAULT));
+        premise(
+                "services may not evict others, which is the default",
+                () -> assertThat(initially).isEqualTo(SchedulerConfiguration.DEFAULT));
         try (var workload = WorkloadSteps.begin(cluster, story)) {
             RunningJob work = fillClients();
             JobSpec web = withShareOfMemory("web").withCount(1);
@@ -94,10 +100,12 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
                     () -> operator.setSchedulerConfiguration(
                             initially.with(initially.preemptionConfig().withServices(true))));
             try {
-                premise("services may evict others", () -> assertThat(operator.schedulerConfiguration()
-                                .preemptionConfig()
-                                .serviceSchedulerEnabled())
-                        .isTrue());
+                premise(
+                        "services may evict others",
+                        () -> assertThat(operator.schedulerConfiguration()
+                                        .preemptionConfig()
+                                        .serviceSchedulerEnabled())
+                                .isTrue());
                 checkStaysBlocked(work, withPriority(web, LOWEST_THAT_EVICTS - 1));
                 RunningJob service = step(
                         "run the service with a priority that is higher by ten",
@@ -105,8 +113,10 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
                 check("the service is healthy", () -> workload.awaitHealthy(service, 1));
                 check("one allocation is evicted and waits for memory", () -> awaitEvicted(work, 1));
                 Allocation room = service.running().get(0);
-                check("the service evicted it, on its own client", () -> assertThat(evictorByClient(evicted(work)))
-                        .containsExactly(Map.entry(room.nodeName(), room.id())));
+                check(
+                        "the service evicted it, on its own client",
+                        () -> assertThat(evictorByClient(evicted(work)))
+                                .containsExactly(Map.entry(room.nodeName(), room.id())));
                 checkEvictedGracefully(evicted(work).get(0));
             } finally {
                 operator.setSchedulerConfiguration(initially);
@@ -129,9 +139,10 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
             assertThat(old.output()).containsExactly("at work", "saved");
             assertThat(old.exitedGracefully()).isTrue();
         });
-        check("its memory was used only after that", () -> assertThat(
-                        requireNonNull(successor.state().startedAt()))
-                .isAfter(requireNonNull(old.state().finishedAt())));
+        check(
+                "its memory was used only after that",
+                () -> assertThat(requireNonNull(successor.state().startedAt()))
+                        .isAfter(requireNonNull(old.state().finishedAt())));
     }
 
     private Task onlyTask(String allocation) {
@@ -150,8 +161,9 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
             assertThat(result.status()).isEqualTo("complete");
             assertThat(result.blockedEval()).isNotEmpty();
             assertThat(result.failedGroups())
-                    .hasEntrySatisfying("web", failure -> assertThat(failure.dimensionExhausted())
-                            .containsOnlyKeys("memory"));
+                    .hasEntrySatisfying(
+                            "web",
+                            failure -> assertThat(failure.dimensionExhausted()).containsOnlyKeys("memory"));
         });
         check("the service evicts nothing", () -> assertThat(evicted(work)).isEmpty());
     }
@@ -170,10 +182,12 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
                         withShareOfMemory("can-wait")
                                 .withCount(PER_CLIENT * clients().size())));
         premise("two low-priority allocations run on each client", () -> awaitAllPlaced(work));
-        premise("no client has memory for a third one", () -> assertThat(memory())
-                .allSatisfy((client, megabytes) -> assertThat(megabytes - PER_CLIENT * share)
-                        .as("free MiB on " + client)
-                        .isLessThan(share)));
+        premise(
+                "no client has memory for a third one",
+                () -> assertThat(memory())
+                        .allSatisfy((client, megabytes) -> assertThat(megabytes - PER_CLIENT * share)
+                                .as("free MiB on " + client)
+                                .isLessThan(share)));
         return work;
     }
 
@@ -184,9 +198,10 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
 
     private Map<String, Long> memory() {
         Nodes nodes = cluster.nomad().nodes();
-        return nodes.current().stream().collect(toMap(NodeStub::name, node -> nodes.read(node.id())
-                .orElseThrow()
-                .memoryForTasks()));
+        return nodes.current().stream()
+                .collect(toMap(
+                        NodeStub::name,
+                        node -> nodes.read(node.id()).orElseThrow().memoryForTasks()));
     }
 
     /** One of the jobs in this artifact; each allocation needs a share of memory. */
@@ -224,8 +239,9 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
     private void awaitAllPlaced(RunningJob work) {
         await("two of " + work.id() + " on each client", SOON).untilAsserted(() -> {
             Map<String, Long> byClient = work.running().stream().collect(groupingBy(Allocation::nodeName, counting()));
-            assertThat(byClient).hasSize(clients().size()).allSatisfy((client, count) -> assertThat(count)
-                    .isEqualTo(PER_CLIENT));
+            assertThat(byClient)
+                    .hasSize(clients().size())
+                    .allSatisfy((client, count) -> assertThat(count).isEqualTo(PER_CLIENT));
         });
     }
 }

@@ -91,8 +91,9 @@ record RollingUpdateScenario(Cluster cluster, Story story) implements ClusterSto
                     () -> web.change(Rollout::waitingForAMissingKey));
             rollout.awaitFailure(1, submitted);
             rollout.checkNewVersionNeverAnswered("the new version answered no request");
-            check("the remaining old allocations are still healthy", () -> assertThat(web.healthy())
-                    .hasSize(Rollout.COUNT - 1));
+            check(
+                    "the remaining old allocations are still healthy",
+                    () -> assertThat(web.healthy()).hasSize(Rollout.COUNT - 1));
             step("revert the job to version 0", () -> web.nomad().jobs().revert(web.id(), 0));
             rollout.awaitSuccess(2);
             rollout.checkOnlyVersionAnswers("1");

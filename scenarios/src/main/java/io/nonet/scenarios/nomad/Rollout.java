@@ -76,11 +76,12 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
     }
 
     static JobSpec waitingForAMissingKey(JobSpec job) {
-        return withShortDeadlines(newVersion(job)).with(json -> json.withObject("/TaskGroups/0/Tasks/0")
-                .withArray("Templates")
-                .addObject()
-                .put("EmbeddedTmpl", "{{ key \"never/there\" }}")
-                .put("DestPath", "local/never"));
+        return withShortDeadlines(newVersion(job))
+                .with(json -> json.withObject("/TaskGroups/0/Tasks/0")
+                        .withArray("Templates")
+                        .addObject()
+                        .put("EmbeddedTmpl", "{{ key \"never/there\" }}")
+                        .put("DestPath", "local/never"));
     }
 
     private static JobSpec withShortDeadlines(JobSpec job) {
@@ -131,10 +132,12 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
                 await("answers of version " + version, SOON),
                 () -> assertThat(traffic.answersSince(over)).isGreaterThan(WorkloadSteps.ENOUGH_ANSWERS));
         List<Answered> answers = traffic.requests();
-        check("only version " + version + " answers requests", () -> assertThat(answers)
-                .filteredOn(one -> !one.isFailure() && one.startNanos() > over)
-                .hasSizeGreaterThan(WorkloadSteps.ENOUGH_ANSWERS)
-                .allMatch(one -> one.body().startsWith(answer)));
+        check(
+                "only version " + version + " answers requests",
+                () -> assertThat(answers)
+                        .filteredOn(one -> !one.isFailure() && one.startNanos() > over)
+                        .hasSizeGreaterThan(WorkloadSteps.ENOUGH_ANSWERS)
+                        .allMatch(one -> one.body().startsWith(answer)));
     }
 
     private static Deployment awaitStatus(Story story, RunningJob job, long version, String status, Duration limit) {
@@ -145,12 +148,14 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
 
     private static Deployment awaitDeployment(
             Story story, RunningJob job, long version, String name, Duration limit, Predicate<Deployment> wanted) {
-        return story.step("wait until " + name, () -> Polling.await(name, limit)
-                .until(
-                        () -> job.nomad().jobs().history(job.id()).deployments().stream()
-                                .filter(deployment -> deployment.jobVersion() == version)
-                                .findFirst(),
-                        found -> found.filter(wanted).isPresent())
-                .orElseThrow());
+        return story.step(
+                "wait until " + name,
+                () -> Polling.await(name, limit)
+                        .until(
+                                () -> job.nomad().jobs().history(job.id()).deployments().stream()
+                                        .filter(deployment -> deployment.jobVersion() == version)
+                                        .findFirst(),
+                                found -> found.filter(wanted).isPresent())
+                        .orElseThrow());
     }
 }

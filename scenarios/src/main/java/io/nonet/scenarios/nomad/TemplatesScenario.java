@@ -36,9 +36,10 @@ record TemplatesScenario(Cluster cluster, Story story) implements ClusterStory {
         RunningJob job = step(
                 "run a job whose Consul keys do not exist yet",
                 () -> RunningJob.run(cluster, ShippedJobFiles.read("settings")));
-        step("wait until its task is prepared", await("Task Setup of " + job.id(), SOON), () -> assertThat(
-                        Task.of(job, GROUP).events())
-                .contains("Task Setup"));
+        step(
+                "wait until its task is prepared",
+                await("Task Setup of " + job.id(), SOON),
+                () -> assertThat(Task.of(job, GROUP).events()).contains("Task Setup"));
         KeyValues keys = cluster.consul().kv();
         step("create one of the two keys", () -> keys.put(COLOUR, "red"));
         check(

@@ -72,8 +72,9 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
                 Drain drain = new Drain(cluster, story, clients().get(0), DrainSpec.within(Duration.ofMinutes(1)));
                 underTraffic(workload, balancer, "drain", traffic -> drain(workload, web, drain, traffic));
                 drain.end();
-                check(type.label() + " exits with code 0 when it is stopped", () -> assertThat(balancer.stop())
-                        .isZero());
+                check(
+                        type.label() + " exits with code 0 when it is stopped",
+                        () -> assertThat(balancer.stop()).isZero());
             }
         }
         checkAgentsLeft();
@@ -94,12 +95,16 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
         long deployedAt = now();
         workload.enoughAnswers("by the new version", traffic, deployedAt);
         List<Answered> answers = traffic.requests();
-        check("both versions answered requests", () -> assertThat(answers)
-                .anyMatch(answer -> answer.body().startsWith("version 1 "))
-                .anyMatch(answer -> answer.body().startsWith("version 2 ")));
-        check("after the update only the new version answers", () -> assertThat(answers)
-                .filteredOn(answer -> !answer.isFailure() && answer.startNanos() > deployedAt)
-                .allMatch(answer -> answer.body().startsWith("version 2 ")));
+        check(
+                "both versions answered requests",
+                () -> assertThat(answers)
+                        .anyMatch(answer -> answer.body().startsWith("version 1 "))
+                        .anyMatch(answer -> answer.body().startsWith("version 2 ")));
+        check(
+                "after the update only the new version answers",
+                () -> assertThat(answers)
+                        .filteredOn(answer -> !answer.isFailure() && answer.startNanos() > deployedAt)
+                        .allMatch(answer -> answer.body().startsWith("version 2 ")));
     }
 
     /**
@@ -109,8 +114,10 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
      * silently drops a version that was submitted just before ({@code updateJobStabilityImpl} in {@code nomad/state/state_store.go}).
      */
     private void awaitDeployed(String step, RunningJob job, long version) {
-        step(step, await("a successful deployment", DEPLOYED_WITHIN), () -> assertThat(job.deployment())
-                .hasValueSatisfying(deployment -> {
+        step(
+                step,
+                await("a successful deployment", DEPLOYED_WITHIN),
+                () -> assertThat(job.deployment()).hasValueSatisfying(deployment -> {
                     assertThat(deployment.jobVersion()).isEqualTo(version);
                     assertThat(deployment.status()).isEqualTo("successful");
                 }));
@@ -118,8 +125,10 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
 
     private void drain(WorkloadSteps workload, RunningJob web, Drain drain, ServiceTraffic traffic) {
         List<String> drained = drain.running().stream().map(Allocation::id).toList();
-        premise("instances on " + drain.node().name() + " answered requests", () -> assertThat(traffic.requests())
-                .anyMatch(answer -> drained.stream().anyMatch(answer.body()::contains)));
+        premise(
+                "instances on " + drain.node().name() + " answered requests",
+                () -> assertThat(traffic.requests())
+                        .anyMatch(answer -> drained.stream().anyMatch(answer.body()::contains)));
         drain.begin();
         drain.awaitComplete();
         workload.awaitHealthy(web, COUNT);
@@ -136,8 +145,9 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
                         .filteredOn(member -> !nodes.contains(member.name()))
                         .extracting(Member::status)
                         .allMatch(MemberStatus.LEFT::equals));
-        check("the cluster is ready", await("readiness", SOON), () -> assertThat(
-                        Readiness.of(cluster).problems())
-                .isEmpty());
+        check(
+                "the cluster is ready",
+                await("readiness", SOON),
+                () -> assertThat(Readiness.of(cluster).problems()).isEmpty());
     }
 }

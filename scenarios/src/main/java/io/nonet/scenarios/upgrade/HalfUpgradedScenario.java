@@ -62,8 +62,9 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
         List<NodeSpec> upgraded = new ArrayList<>(without(leader, system.servers()));
         upgraded.add(clients().get(clients().size() - 1));
         String[] names = upgraded.stream().map(NodeSpec::name).toArray(String[]::new);
-        step("upgrade " + String.join(", ", names) + " to " + newer, () -> operator()
-                .upgrade(agent, newer, names));
+        step(
+                "upgrade " + String.join(", ", names) + " to " + newer,
+                () -> operator().upgrade(agent, newer, names));
         premise("the upgraded agents run " + newer + ", and the leader runs " + older, () -> {
             assertThat(upgraded).extracting(system::version).containsOnly(newer);
             assertThat(system.version(leader)).isEqualTo(older).isNotEqualTo(newer);

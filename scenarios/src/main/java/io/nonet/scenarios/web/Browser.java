@@ -152,8 +152,11 @@ record Browser(Cluster cluster, RunFolder folder, BrowserContainer container, Re
     @Override
     public void close() {
         try {
-            driver.manage().logs().get(CONSOLE_LOG).forEach(entry -> cluster.timeline()
-                    .record(new LogLine(NAME, PROGRAM, "console: " + entry.getMessage())));
+            driver.manage()
+                    .logs()
+                    .get(CONSOLE_LOG)
+                    .forEach(entry ->
+                            cluster.timeline().record(new LogLine(NAME, PROGRAM, "console: " + entry.getMessage())));
             driver.quit();
         } finally {
             close(cluster, container);

@@ -69,8 +69,9 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
             check(
                     "the Nomad UI lists all servers as alive",
                     () -> awaitTexts(browser, "Servers", servers, NOMAD_TABLE, "Name", "Status"));
-            check("the Nomad UI shows exactly one leader", () -> assertThat(browser.texts(NOMAD_TABLE, "Leader"))
-                    .containsOnlyOnce("true"));
+            check(
+                    "the Nomad UI shows exactly one leader",
+                    () -> assertThat(browser.texts(NOMAD_TABLE, "Leader")).containsOnlyOnce("true"));
         }
     }
 
@@ -102,9 +103,10 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
             Browser browser, String link, List<String> expected, String script, Object... arguments) {
         browser.withScreenshot(link.toLowerCase(Locale.ROOT), () -> {
             browser.click(link);
-            Browser.await(link).untilAsserted(() -> assertThat(browser.texts(script, arguments))
-                    .as(browser.description())
-                    .containsExactlyInAnyOrderElementsOf(expected));
+            Browser.await(link)
+                    .untilAsserted(() -> assertThat(browser.texts(script, arguments))
+                            .as(browser.description())
+                            .containsExactlyInAnyOrderElementsOf(expected));
         });
     }
 
@@ -112,15 +114,18 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
     private void checkRefused(Browser browser, String system, URI address, String error) {
         check(
                 "the browser does not show the " + system + " UI: " + error,
-                () -> browser.withScreenshot(system.toLowerCase(Locale.ROOT) + "-not-shown", () -> Browser.await(error)
-                        .failFast("the browser shows the " + system + " UI", () -> browser.title()
-                                .contains(system))
-                        .untilAsserted(() -> {
-                            browser.open(address);
-                            assertThat(browser.error())
-                                    .as(browser.description())
-                                    .isEqualTo(error);
-                        })));
+                () -> browser.withScreenshot(
+                        system.toLowerCase(Locale.ROOT) + "-not-shown",
+                        () -> Browser.await(error)
+                                .failFast(
+                                        "the browser shows the " + system + " UI",
+                                        () -> browser.title().contains(system))
+                                .untilAsserted(() -> {
+                                    browser.open(address);
+                                    assertThat(browser.error())
+                                            .as(browser.description())
+                                            .isEqualTo(error);
+                                })));
     }
 
     private static List<String> names(List<NodeSpec> nodes, String state) {

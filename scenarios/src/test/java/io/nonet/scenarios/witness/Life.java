@@ -24,9 +24,11 @@ record Life(
 
     static List<Life> read(String log) {
         Map<String, List<String[]>> byProcess = new LinkedHashMap<>();
-        log.lines().map(line -> line.split(" ", -1)).forEach(words -> byProcess
-                .computeIfAbsent(words[1], any -> new ArrayList<>())
-                .add(words));
+        log.lines()
+                .map(line -> line.split(" ", -1))
+                .forEach(words -> byProcess
+                        .computeIfAbsent(words[1], any -> new ArrayList<>())
+                        .add(words));
         return byProcess.values().stream().map(Life::of).toList();
     }
 

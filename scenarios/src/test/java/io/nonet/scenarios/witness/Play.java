@@ -116,10 +116,9 @@ final class Play {
 
     private JobFile file() {
         Type type = played.type();
-        String inJob =
-                switch (type) {
-                    case SERVICE, DISCONNECTING -> "update { min_healthy_time = \"1s\" }";
-                    case WITH_CANARY -> """
+        String inJob = switch (type) {
+            case SERVICE, DISCONNECTING -> "update { min_healthy_time = \"1s\" }";
+            case WITH_CANARY -> """
                     update {
                       min_healthy_time  = "1s"
                       healthy_deadline  = "8s"
@@ -127,11 +126,11 @@ final class Play {
                       canary            = 1
                       auto_revert       = true
                     }""";
-                    case SYSTEM -> "type = \"system\"\nupdate {\n min_healthy_time = \"1s\"\n max_parallel = 3\n }";
-                    case BATCH, STUBBORN_BATCH -> "type = \"batch\"";
-                    case DISPATCHED -> "type = \"batch\"\nparameterized {}";
-                    case SYSBATCH -> "type = \"sysbatch\"";
-                };
+            case SYSTEM -> "type = \"system\"\nupdate {\n min_healthy_time = \"1s\"\n max_parallel = 3\n }";
+            case BATCH, STUBBORN_BATCH -> "type = \"batch\"";
+            case DISPATCHED -> "type = \"batch\"\nparameterized {}";
+            case SYSBATCH -> "type = \"sysbatch\"";
+        };
         String service = """
                 shutdown_delay = "1s"
                 network {
@@ -195,10 +194,14 @@ final class Play {
         assertions.add(() -> ask(Claim.RUNNING_IDS, 0, Set.of(), job::runningIds));
         assertions.add(
                 played.type().serves()
-                        ? () -> call(Claim.HEALTHY_ALLOCATIONS, asked, () -> assertThat(job)
-                                .hasHealthyAllocations(asked))
-                        : () -> call(Claim.COMPLETED_ALLOCATIONS, asked, () -> assertThat(job)
-                                .hasCompletedAllocations(asked)));
+                        ? () -> call(
+                                Claim.HEALTHY_ALLOCATIONS,
+                                asked,
+                                () -> assertThat(job).hasHealthyAllocations(asked))
+                        : () -> call(
+                                Claim.COMPLETED_ALLOCATIONS,
+                                asked,
+                                () -> assertThat(job).hasCompletedAllocations(asked)));
         traffic.ifPresent(clients -> {
             int good = 1 + 5 * step.number();
             assertions.add(

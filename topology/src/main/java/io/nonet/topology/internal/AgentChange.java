@@ -89,9 +89,11 @@ public record AgentChange(Topology from, Topology to) {
         boolean isAll = found.isEmpty() && !changesText();
         TopologyParts.of(from)
                 .like()
-                .flatMap(today -> TopologyParts.of(to).like().flatMap(next -> today.withheld()
-                        .sources()
-                        .unreadChanges(next.withheld().sources(), isAll)))
+                .flatMap(today -> TopologyParts.of(to)
+                        .like()
+                        .flatMap(next -> today.withheld()
+                                .sources()
+                                .unreadChanges(next.withheld().sources(), isAll)))
                 .ifPresent(words -> found.add(new Difference(Agent.NOMAD, "files", "", words, false)));
         return List.copyOf(found);
     }

@@ -134,10 +134,11 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
         String server = agent.servers().label();
         String client = clientOf(agent);
         List<FilteredFile> files = new ArrayList<>();
-        roles(agent, node).forEach((profile, its) -> profile.files()
-                .forEach(file ->
-                        files.add(file.without(setting -> !its.contains(setting.isWithin("server") ? server : client)
-                                && setting.key().matches("(server|client|plugin)(\\..*)?")))));
+        roles(agent, node)
+                .forEach((profile, its) -> profile.files()
+                        .forEach(file -> files.add(
+                                file.without(setting -> !its.contains(setting.isWithin("server") ? server : client)
+                                        && setting.key().matches("(server|client|plugin)(\\..*)?")))));
         return files;
     }
 

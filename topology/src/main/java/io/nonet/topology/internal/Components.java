@@ -66,9 +66,10 @@ public final class Components {
         Map<String, Set<String>> rules = new TreeMap<>();
         for (NodeSpec node : topology.nodes()) {
             for (Component component : of(topology, node)) {
-                component.consulTokens(topology, node).forEach((token, more) -> rules.computeIfAbsent(
-                                token, name -> new LinkedHashSet<>())
-                        .addAll(more));
+                component
+                        .consulTokens(topology, node)
+                        .forEach((token, more) -> rules.computeIfAbsent(token, name -> new LinkedHashSet<>())
+                                .addAll(more));
             }
         }
         Map<String, String> joined = new TreeMap<>();

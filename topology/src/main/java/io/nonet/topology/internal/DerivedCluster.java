@@ -54,11 +54,12 @@ public record DerivedCluster(
         List<ConfiguredAgent> consuls = new ArrayList<>(ConfiguredAgent.among(Agent.CONSUL, root, files, remarks));
         String datacenter = label(
                 "datacenter",
-                DerivedMachine.agreed(consuls, "datacenter", remarks).or(() -> nomads.stream()
-                        .filter(any -> consuls.isEmpty())
-                        .sorted(Comparator.comparing(nomad -> !nomad.isServer()))
-                        .flatMap(nomad -> nomad.settings().text("datacenter").stream())
-                        .findFirst()),
+                DerivedMachine.agreed(consuls, "datacenter", remarks)
+                        .or(() -> nomads.stream()
+                                .filter(any -> consuls.isEmpty())
+                                .sorted(Comparator.comparing(nomad -> !nomad.isServer()))
+                                .flatMap(nomad -> nomad.settings().text("datacenter").stream())
+                                .findFirst()),
                 "dc1",
                 remarks);
         String region = label("region", DerivedMachine.agreed(nomads, "region", remarks), "global", remarks);
@@ -188,11 +189,13 @@ public record DerivedCluster(
         Set<String> taken = new HashSet<>(unique);
         Map<NodeSpec, DerivedMachine> nodes = new LinkedHashMap<>();
         for (DerivedMachine machine : machines) {
-            String name = machine.ownName().filter(unique::contains).orElseGet(() -> IntStream.iterate(0, i -> i + 1)
-                    .mapToObj(i -> machine.prefix() + "-" + i)
-                    .filter(free -> !taken.contains(free))
-                    .findFirst()
-                    .orElseThrow());
+            String name = machine.ownName()
+                    .filter(unique::contains)
+                    .orElseGet(() -> IntStream.iterate(0, i -> i + 1)
+                            .mapToObj(i -> machine.prefix() + "-" + i)
+                            .filter(free -> !taken.contains(free))
+                            .findFirst()
+                            .orElseThrow());
             taken.add(name);
             nodes.put(
                     new NodeSpec(

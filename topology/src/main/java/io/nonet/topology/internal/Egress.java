@@ -57,9 +57,10 @@ public final class Egress implements Component {
     public static boolean confinesAgents(Topology topology) {
         return topology.offline()
                 || (topology.allow().isEmpty()
-                        && topology.nomadClients().stream().allMatch(client -> VersionNumber.of(
-                                        topology.versions(client).nomad())
-                                .isAtLeast("1.5.0")));
+                        && topology.nomadClients().stream()
+                                .allMatch(client -> VersionNumber.of(
+                                                topology.versions(client).nomad())
+                                        .isAtLeast("1.5.0")));
     }
 
     @Override

@@ -162,9 +162,10 @@ final class HonouredSettings {
     Map<String, String> withheld(ConfiguredAgent user) {
         AgentSettings settings = user.settings();
         Map<String, String> values = new TreeMap<>();
-        user.files().forEach(file -> file.open().stream()
-                .filter(key -> settings.text(key).isEmpty())
-                .forEach(key -> values.put(key, MissingValue.of(""))));
+        user.files()
+                .forEach(file -> file.open().stream()
+                        .filter(key -> settings.text(key).isEmpty())
+                        .forEach(key -> values.put(key, MissingValue.of(""))));
         settings.values()
                 .filter(setting -> setting.isWithin("client.meta") && isMasked(setting))
                 .forEach(setting -> values.put(String.join(".", setting.path()), setting.text()));
@@ -226,16 +227,14 @@ final class HonouredSettings {
                 && (type.matches("bool|number|duration") || setting.key().endsWith("domain"))) {
             return Optional.empty();
         }
-        boolean fits =
-                switch (setting.key().matches("(alt_)?domain") ? "domain" : type) {
-                    case "domain" -> text.matches("([\\w-]{1,63}+\\.?){1,20}+");
-                    case "bool" -> text.matches("(?i)true|false|[tf01]");
-                    case "number" -> text.matches("-?\\d{1,19}(\\.\\d{1,19})?");
-                    case "duration" -> text.matches("0|-?([\\d.]{1,19}(ns|us|µs|ms|s|m|h)){1,6}");
-                    default ->
-                        setting.values().stream()
-                                .allMatch(value -> value.matches("\\P{Cc}{0,1000}") && !value.contains("://"));
-                };
+        boolean fits = switch (setting.key().matches("(alt_)?domain") ? "domain" : type) {
+            case "domain" -> text.matches("([\\w-]{1,63}+\\.?){1,20}+");
+            case "bool" -> text.matches("(?i)true|false|[tf01]");
+            case "number" -> text.matches("-?\\d{1,19}(\\.\\d{1,19})?");
+            case "duration" -> text.matches("0|-?([\\d.]{1,19}(ns|us|µs|ms|s|m|h)){1,6}");
+            default ->
+                setting.values().stream().allMatch(value -> value.matches("\\P{Cc}{0,1000}") && !value.contains("://"));
+        };
         if (!fits) {
             remarks.refuse(Obstacle.INVALID, setting.place() + ": " + setting.key() + " is not of the type " + type);
             return Optional.empty();

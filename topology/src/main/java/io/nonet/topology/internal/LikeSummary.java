@@ -219,8 +219,9 @@ public final class LikeSummary {
     }
 
     private static Note onNodes(Note note, Topology topology, List<AgentSetting> given, List<AgentSettings> running) {
-        if (!topology.nodes(note.agent()).stream().allMatch(node -> note.versions()
-                .contains(topology.versions(node).of(note.agent())))) {
+        if (!topology.nodes(note.agent()).stream()
+                .allMatch(
+                        node -> note.versions().contains(topology.versions(node).of(note.agent())))) {
             return new Note(
                     Outcome.LEFT_OUT,
                     note.place(),
@@ -284,10 +285,14 @@ public final class LikeSummary {
         add(parts, "region ", topology.region().equals("global") ? "" : topology.region());
         add(parts, "class ", ofClients(topology, node -> node.client().nodeClass().stream()));
         add(parts, "pool ", ofClients(topology, node -> node.client().pool().stream()));
-        add(parts, "volume ", ofClients(topology, node -> node.client().hostVolumes().stream()
-                .map(HostVolume::name)));
-        add(parts, "drivers ", ofClients(topology, node -> topology.drivers(node).stream()
-                .map(Driver::label)));
+        add(
+                parts,
+                "volume ",
+                ofClients(topology, node -> node.client().hostVolumes().stream().map(HostVolume::name)));
+        add(
+                parts,
+                "drivers ",
+                ofClients(topology, node -> topology.drivers(node).stream().map(Driver::label)));
         add(parts, "", topology.acl() ? "ACLs" : "");
         add(parts, "", topology.connect() ? "Connect" : "");
         add(parts, "", topology.vault() ? "Nonet's own Vault" : "");

@@ -126,10 +126,12 @@ public final class SettingTable {
         for (AgentSetting setting : AgentSettings.innermost(settings)) {
             find(agent, setting)
                     .filter(Row::isRefused)
-                    .ifPresent(row -> refused.computeIfAbsent(row, any -> settings.stream()
-                            .filter(row::isExactly)
-                            .findFirst()
-                            .orElse(setting)));
+                    .ifPresent(row -> refused.computeIfAbsent(
+                            row,
+                            any -> settings.stream()
+                                    .filter(row::isExactly)
+                                    .findFirst()
+                                    .orElse(setting)));
         }
         if (refused.isEmpty()) {
             return;

@@ -25,8 +25,9 @@ public record SourceFiles(Map<String, String> texts, Set<String> used, Set<Strin
     SourceFiles with(List<AgentFile> files) {
         return new SourceFiles(
                 texts,
-                Stream.concat(used.stream(), files.stream().map(file -> file.text()
-                                .file()))
+                Stream.concat(
+                                used.stream(),
+                                files.stream().map(file -> file.text().file()))
                         .collect(Collectors.toSet()),
                 files.stream()
                         .flatMap(file -> file.text().unset().stream())

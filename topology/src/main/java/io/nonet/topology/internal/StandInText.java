@@ -100,8 +100,10 @@ record StandInText(AgentText source, String name, String text) {
                 || !source.line(first).conditions().isEmpty()) {
             return true;
         }
-        boolean isUnsure = source.lines().stream().skip(first - 1).limit(lines).anyMatch(line -> !line.conditions()
-                .isEmpty());
+        boolean isUnsure = source.lines().stream()
+                .skip(first - 1)
+                .limit(lines)
+                .anyMatch(line -> !line.conditions().isEmpty());
         boolean isPath = row.filter(one -> one.detail().equals("paths")).isPresent()
                 && member.setting().key().matches(".*(path|dir|file)");
         return isWhole && (isUnsure || (MissingValue.isIn(written) && !isPath));

@@ -64,9 +64,10 @@ record VerbatimAgent(
 
     /** Whether a template leaves open how the agent is secured or reached. A missing secret or path does not matter. */
     boolean isOpen() {
-        return texts.stream().anyMatch(text -> ConfigurationReader.pieces(text.file(), text.text()).stream()
-                .filter(piece -> follows(piece.setting().key()))
-                .anyMatch(piece -> isOpen(text, piece)));
+        return texts.stream()
+                .anyMatch(text -> ConfigurationReader.pieces(text.file(), text.text()).stream()
+                        .filter(piece -> follows(piece.setting().key()))
+                        .anyMatch(piece -> isOpen(text, piece)));
     }
 
     private static boolean isOpen(AgentText text, Piece piece) {

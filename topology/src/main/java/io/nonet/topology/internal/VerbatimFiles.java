@@ -158,9 +158,11 @@ public final class VerbatimFiles {
         Map<String, Port> ports = agent == Agent.CONSUL
                 ? Map.of("server", Port.CONSUL_RPC, "serf_lan", Port.CONSUL_SERF)
                 : Map.of("rpc", Port.NOMAD_RPC, "serf", Port.NOMAD_SERF);
-        return all(agent).anyMatch(own -> ports.entrySet().stream()
-                .anyMatch(usual -> own.port(usual.getKey(), usual.getValue().number())
-                        != usual.getValue().number()));
+        return all(agent)
+                .anyMatch(own -> ports.entrySet().stream()
+                        .anyMatch(usual ->
+                                own.port(usual.getKey(), usual.getValue().number())
+                                        != usual.getValue().number()));
     }
 
     /** A sentence for each kind of stand-in on which a verdict depends. */
@@ -170,8 +172,9 @@ public final class VerbatimFiles {
             premises.add("Stand-ins with the rights that HashiCorp recommends took the place of your tokens in "
                     + String.join(", ", tokens.keys()) + ". Check that yours exist, and have these rights.");
         }
-        if (agents.values().stream().flatMap(own -> own.stated().values()).anyMatch(setting -> setting.key()
-                .matches(VerbatimAgent.CERTIFICATE))) {
+        if (agents.values().stream()
+                .flatMap(own -> own.stated().values())
+                .anyMatch(setting -> setting.key().matches(VerbatimAgent.CERTIFICATE))) {
             premises.add("Valid certificates of one CA took the place of yours.");
         }
         return premises;
@@ -185,8 +188,9 @@ public final class VerbatimFiles {
     /** A sentence if Consul denies by default, and some who call it have no token. */
     public Optional<String> missingTokens() {
         boolean denies = hasAcls(Agent.CONSUL)
-                && all(Agent.CONSUL).anyMatch(own -> Stream.of("acl.default_policy", "acl_default_policy")
-                        .anyMatch(key -> own.stated().text(key).equals(Optional.of("deny"))));
+                && all(Agent.CONSUL)
+                        .anyMatch(own -> Stream.of("acl.default_policy", "acl_default_policy")
+                                .anyMatch(key -> own.stated().text(key).equals(Optional.of("deny"))));
         List<String> lacking = new ArrayList<>();
         if (topology.nomadClients().stream()
                 .flatMap(client -> of(Agent.CONSUL, client).stream())

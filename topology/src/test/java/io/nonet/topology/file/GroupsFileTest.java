@@ -115,8 +115,9 @@ class GroupsFileTest {
                 .isInstanceOfSatisfying(TopologyFileException.class, e -> {
                     assertThat(lineOf(e)).isEqualTo(line);
                     assertThat(e.getCause())
-                            .isInstanceOfSatisfying(TopologyException.class, cause -> assertThat(cause.rule())
-                                    .isEqualTo(key));
+                            .isInstanceOfSatisfying(
+                                    TopologyException.class,
+                                    cause -> assertThat(cause.rule()).isEqualTo(key));
                 })
                 .hasMessageContaining(hint);
     }

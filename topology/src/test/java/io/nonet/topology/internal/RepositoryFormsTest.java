@@ -199,9 +199,10 @@ class RepositoryFormsTest {
                 "roles/consul/files/server.hcl", "server = true",
                 "roles/consul/templates/consul.hcl", "data_dir = \"/d\"\nperformance { raft_multiplier = 2 }");
 
-        assertThat(topology.nodes()).allSatisfy(node -> assertThat(
-                        EffectiveSettings.of(topology, node, Agent.CONSUL).text("performance.raft_multiplier"))
-                .contains("2"));
+        assertThat(topology.nodes())
+                .allSatisfy(node -> assertThat(EffectiveSettings.of(topology, node, Agent.CONSUL)
+                                .text("performance.raft_multiplier"))
+                        .contains("2"));
     }
 
     @Test
@@ -248,8 +249,9 @@ class RepositoryFormsTest {
         assertThat(EffectiveSettings.files(topology, topology.nodes().get(0), Agent.NOMAD)
                         .values())
                 .filteredOn(text -> text.contains("leave_on_interrupt"))
-                .satisfiesExactly(first -> assertThat(first).contains("= true"), second -> assertThat(second)
-                        .contains("= false", "drain_on_shutdown {"));
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("= true"),
+                        second -> assertThat(second).contains("= false", "drain_on_shutdown {"));
         assertThat(topology.acl()).isTrue();
         assertThat(ofClient(topology, "leave_on_interrupt")).contains("true");
         assertThat(LikeSummary.brief(topology))

@@ -49,8 +49,9 @@ final class NodeNeeds {
     }
 
     private static Optional<String> clientsThatAreNoServers(Topology topology) {
-        return Optional.of("nomad-clients that are no servers").filter(any -> topology.nomadClients().stream()
-                .anyMatch(client -> client.roles().size() > 1));
+        return Optional.of("nomad-clients that are no servers")
+                .filter(any -> topology.nomadClients().stream()
+                        .anyMatch(client -> client.roles().size() > 1));
     }
 
     private static Optional<String> atLeast(Topology topology, Role role, int least) {

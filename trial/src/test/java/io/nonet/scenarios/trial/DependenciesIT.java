@@ -38,8 +38,14 @@ class DependenciesIT {
                 .hold(Duration.ofSeconds(kind.equals("bridge") ? 25 : 0))
                 .run(cluster);
 
-        assertThat(result.disturbances()).as(result.reason()).hasSize(8).allSatisfy(one -> assertThat(one.verdict())
-                .isEqualTo(one.details().orElseThrow().job().equals("naive-web") ? Verdict.FAILED : Verdict.PASSED));
+        assertThat(result.disturbances())
+                .as(result.reason())
+                .hasSize(8)
+                .allSatisfy(one -> assertThat(one.verdict())
+                        .isEqualTo(
+                                one.details().orElseThrow().job().equals("naive-web")
+                                        ? Verdict.FAILED
+                                        : Verdict.PASSED));
         assertThat(result.findings("waits-for-dependency")).hasSize(2);
         assertThat(result.findings("dependency"))
                 .hasSize(4)

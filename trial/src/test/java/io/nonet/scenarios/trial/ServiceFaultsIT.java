@@ -185,9 +185,11 @@ record ServiceFaultsIT(Cluster cluster) {
     }
 
     private List<String> onClients(String script) {
-        return Parallel.map(cluster.topology().nomadClients(), client -> Machine.of(cluster, client)
-                .exec(Polling.SOON, List.of("sh", "-c", script))
-                .stdout());
+        return Parallel.map(
+                cluster.topology().nomadClients(),
+                client -> Machine.of(cluster, client)
+                        .exec(Polling.SOON, List.of("sh", "-c", script))
+                        .stdout());
     }
 
     private static void await(ThrowingRunnable assertion) {

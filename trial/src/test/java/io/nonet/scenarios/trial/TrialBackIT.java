@@ -82,8 +82,9 @@ class TrialBackIT {
                 .run(cluster);
 
         result.requireSurvived();
-        assertThat(result.findings("no-spare-client")).hasSize(2).allMatch(note -> note.text()
-                .contains("8080"));
+        assertThat(result.findings("no-spare-client"))
+                .hasSize(2)
+                .allMatch(note -> note.text().contains("8080"));
     }
 
     @Test

@@ -108,17 +108,19 @@ class TrialScopeIT {
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
-        assertThat(result.findings("cannot-restart")).singleElement().matches(cause -> cause.text()
-                .contains("task z "));
+        assertThat(result.findings("cannot-restart"))
+                .singleElement()
+                .matches(cause -> cause.text().contains("task z "));
     }
 
     @Test
     void aFaultThatEndsBeforeItsTimeShowsNothing(Cluster cluster) {
         TrialResult result = Trial.of(job("web", 2).file())
                 .against(Disturbance.LOST_CONSUL_AGENT)
-                .check(moment -> cluster.topology().nomadClients().forEach(client -> Machine.of(cluster, client)
-                        .services()
-                        .start(Service.CONSUL)))
+                .check(moment -> cluster.topology()
+                        .nomadClients()
+                        .forEach(
+                                client -> Machine.of(cluster, client).services().start(Service.CONSUL)))
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);

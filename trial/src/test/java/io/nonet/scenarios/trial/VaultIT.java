@@ -157,15 +157,16 @@ class VaultIT {
                 """)));
         RunningJob job = RunningJob.run(cluster, file);
 
-        Polling.await("its output", Polling.READY_AGAIN).untilAsserted(() -> assertThat(
-                        String.join("\n", Task.of(job, "read").output()))
-                .contains(
-                        "BEGIN CERTIFICATE",
-                        PASSWORD,
-                        "permission denied",
-                        "\"role\":\"nomad-cluster\"",
-                        "[\"default\",\"reader\"]")
-                .doesNotContain(TOKEN));
+        Polling.await("its output", Polling.READY_AGAIN)
+                .untilAsserted(() -> assertThat(
+                                String.join("\n", Task.of(job, "read").output()))
+                        .contains(
+                                "BEGIN CERTIFICATE",
+                                PASSWORD,
+                                "permission denied",
+                                "\"role\":\"nomad-cluster\"",
+                                "[\"default\",\"reader\"]")
+                        .doesNotContain(TOKEN));
         // It needs version 1 of an engine that the first job got in version 2, and the script has run.
         PlannedJob.plan(cluster, secretive(file.needs().vault()));
         assertThat(cluster.vault().client().read("old/secretive")).isPresent();

@@ -216,9 +216,10 @@ final class RegisterJudge implements Judge {
             // The highest number stands for all values that no step of the window needs.
             IntStream before =
                     fromStart ? IntStream.of(initial) : IntStream.concat(needed, IntStream.of(Integer.MAX_VALUE));
-            return before.distinct().sorted().noneMatch(value -> LinearizabilitySearch.firstUnexplained(
-                            value, window, budget)
-                    .isEmpty());
+            return before.distinct()
+                    .sorted()
+                    .noneMatch(value -> LinearizabilitySearch.firstUnexplained(value, window, budget)
+                            .isEmpty());
         }
 
         /**

@@ -70,9 +70,11 @@ final class SetJudge implements Judge {
     private static Map<Object, Element> elements(JsonNode initial, List<Operation> operations) {
         Map<Object, Element> elements = new LinkedHashMap<>();
         initial.forEach(value -> elements.put(EqualValue.of(value), new Element(value, true)));
-        operations.stream().filter(one -> one.function().equals("add")).forEach(add -> elements.computeIfAbsent(
-                        EqualValue.of(add.asked()), unknown -> new Element(add.asked(), false))
-                .addAttempt(add));
+        operations.stream()
+                .filter(one -> one.function().equals("add"))
+                .forEach(add -> elements.computeIfAbsent(
+                                EqualValue.of(add.asked()), unknown -> new Element(add.asked(), false))
+                        .addAttempt(add));
         return elements;
     }
 

@@ -88,8 +88,9 @@ final class StaleReadJudge {
                     .toList();
             reads.forEach(read -> judge.judgeAge(read, findings));
             findings.count("that went back, by client", judge.wentBack(reads, Operation::process));
-            findings.count("that went back, by agent", judge.wentBack(reads, read -> read.target()
-                    .orElse("")));
+            findings.count(
+                    "that went back, by agent",
+                    judge.wentBack(reads, read -> read.target().orElse("")));
         });
         return findings.judgement("stale reads violated their guarantees", "stale reads kept their guarantees");
     }

@@ -40,8 +40,11 @@ record QueueWorkload(WorkloadContext context, String job, String key, String mar
         QueueWorkload queue =
                 new QueueWorkload(context, prefix.replace("/", "-") + "units", prefix + "units", prefix + "marks/");
         String hcl = Resources.text(QueueWorkload.class, JOB);
-        JobSpec spec = context.cluster().nomad().jobs().parse(hcl, false).with(json -> json.put("ID", queue.job)
-                .put("Name", queue.job));
+        JobSpec spec = context.cluster()
+                .nomad()
+                .jobs()
+                .parse(hcl, false)
+                .with(json -> json.put("ID", queue.job).put("Name", queue.job));
 
         context.cluster()
                 .nomad()
@@ -65,8 +68,11 @@ record QueueWorkload(WorkloadContext context, String job, String key, String mar
         AtomicInteger dispatched = new AtomicInteger();
         return () -> {
             String unit = server.name() + "-" + dispatched.incrementAndGet();
-            recorder.write("enqueue", key, "\"" + unit + "\"", () -> nomad.jobs()
-                    .dispatch(job, new byte[0], Map.of("unit", unit, "marks", marks)));
+            recorder.write(
+                    "enqueue",
+                    key,
+                    "\"" + unit + "\"",
+                    () -> nomad.jobs().dispatch(job, new byte[0], Map.of("unit", unit, "marks", marks)));
         };
     }
 

@@ -60,10 +60,12 @@ record SetClient(Recorder recorder, Registers registers, SetKeys keys, Random ra
 
     private Optional<String> readAll() {
         AtomicReference<String> current = new AtomicReference<>("");
-        boolean all = WorkloadContext.await(LIMIT, () -> keys.all().stream()
-                // After a failure all are read again, which does no harm.
-                .peek(current::set)
-                .allMatch(this::read));
+        boolean all = WorkloadContext.await(
+                LIMIT,
+                () -> keys.all().stream()
+                        // After a failure all are read again, which does no harm.
+                        .peek(current::set)
+                        .allMatch(this::read));
         return all ? Optional.empty() : Optional.of("the last read of " + current.get() + " was not answered");
     }
 

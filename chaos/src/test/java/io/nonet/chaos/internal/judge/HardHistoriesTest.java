@@ -111,8 +111,9 @@ class HardHistoriesTest {
                 + " 1 read null ok 1";
         Judgement judged = judge(Model.REGISTER, steps, Duration.ZERO);
         assertThat(judged.ruling()).isEqualTo(Ruling.VIOLATION);
-        assertThat(judged.windows()).singleElement().satisfies(window -> assertThat(window.operations())
-                .hasSize(5));
+        assertThat(judged.windows())
+                .singleElement()
+                .satisfies(window -> assertThat(window.operations()).hasSize(5));
     }
 
     private Judgement judge(Model model, String steps, Duration lockDelay) throws IOException {

@@ -78,8 +78,9 @@ class NemesisTest {
         ScheduleResult result = run(NESTED);
 
         assertThat(result.failure()).contains(Failure.VACUOUS);
-        assertThat(result.events(What.VACUOUS)).singleElement().satisfies(event -> assertThat(event.words())
-                .contains("no prove kill"));
+        assertThat(result.events(What.VACUOUS))
+                .singleElement()
+                .satisfies(event -> assertThat(event.words()).contains("no prove kill"));
         assertThat(faults.calls()).contains("heal kill");
     }
 
@@ -90,8 +91,9 @@ class NemesisTest {
         ScheduleResult result = run(NESTED);
 
         assertThat(result.failure()).contains(Failure.NOT_INJECTED);
-        assertThat(result.events(What.NOT_INJECTED)).singleElement().satisfies(event -> assertThat(event.words())
-                .contains("no inject kill"));
+        assertThat(result.events(What.NOT_INJECTED))
+                .singleElement()
+                .satisfies(event -> assertThat(event.words()).contains("no inject kill"));
         assertThat(faults.calls()).doesNotContain("prove kill", "heal kill").contains("prove heal of partition");
     }
 
@@ -100,8 +102,9 @@ class NemesisTest {
         ScheduleResult result = run(
                 schedule(entry(1, 9, kill("consul-0", Service.CONSUL)), entry(2, 3, kill("consul-0", Service.CONSUL))));
 
-        assertThat(result.events(What.NOT_INJECTED)).singleElement().satisfies(event -> assertThat(event.words())
-                .contains("has the fault kill consul-0/consul"));
+        assertThat(result.events(What.NOT_INJECTED))
+                .singleElement()
+                .satisfies(event -> assertThat(event.words()).contains("has the fault kill consul-0/consul"));
         assertThat(faults.calls()).containsOnlyOnce("inject kill").containsOnlyOnce("heal kill");
     }
 

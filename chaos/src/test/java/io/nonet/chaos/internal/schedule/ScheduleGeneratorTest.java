@@ -73,19 +73,21 @@ class ScheduleGeneratorTest {
 
     @Test
     void faultsThatExcludeEachOtherDoNotOverlap() {
-        LongStream.range(0, SEEDS).forEach(seed -> assertThat(
-                        new Overlaps(NINE).problem(generator(NINE, 4).generate(seed)))
-                .isEmpty());
+        LongStream.range(0, SEEDS)
+                .forEach(seed -> assertThat(
+                                new Overlaps(NINE).problem(generator(NINE, 4).generate(seed)))
+                        .isEmpty());
     }
 
     @Test
     void drawsOnlyKindsWithAWeight() {
         Weights weights = Weights.parse("kill=1,loss=1,stop=0");
         Set<String> kinds = new TreeSet<>();
-        LongStream.range(0, SEEDS).forEach(seed -> new ScheduleGenerator(NINE, MINUTE, weights, 2)
-                .generate(seed)
-                .entries()
-                .forEach(entry -> kinds.add(entry.fault().kind())));
+        LongStream.range(0, SEEDS)
+                .forEach(seed -> new ScheduleGenerator(NINE, MINUTE, weights, 2)
+                        .generate(seed)
+                        .entries()
+                        .forEach(entry -> kinds.add(entry.fault().kind())));
         assertThat(kinds).containsExactly("kill", "loss");
     }
 

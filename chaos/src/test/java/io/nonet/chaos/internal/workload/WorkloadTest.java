@@ -39,16 +39,18 @@ class WorkloadTest {
         TestingStore store = answeringWithOldValuesIn(Consistency.DEFAULT);
         Judgement judged = registers(store);
         assertThat(judged.ruling()).isEqualTo(Ruling.OK);
-        assertThat(judged.figures()).hasEntrySatisfying("default: that were old", old -> assertThat(old)
-                .isPositive());
+        assertThat(judged.figures())
+                .hasEntrySatisfying(
+                        "default: that were old", old -> assertThat(old).isPositive());
     }
 
     @Test
     void holdersThatNoticeALostLockPass() {
         Judgement judged = locks(false);
         assertThat(judged.ruling()).as(judged.reason()).isEqualTo(Ruling.OK);
-        assertThat(judged.figures()).hasEntrySatisfying("times that a lock was held", held -> assertThat(held)
-                .isGreaterThan(100));
+        assertThat(judged.figures())
+                .hasEntrySatisfying(
+                        "times that a lock was held", held -> assertThat(held).isGreaterThan(100));
     }
 
     @Test

@@ -303,8 +303,9 @@ final class JavaSteps {
     /** Without a symptom, the place is where the last fault still holds. */
     private void markPlaceBeforeHealing(Step healing) {
         if (symptom.isEmpty()
-                && replay.steps().stream().skip(healing.number()).allMatch(later -> later.injected()
-                        .isEmpty())) {
+                && replay.steps().stream()
+                        .skip(healing.number())
+                        .allMatch(later -> later.injected().isEmpty())) {
             markPlace();
         }
     }

@@ -86,8 +86,8 @@ final class ReplayFiles {
         } catch (IOException e) {
             return Optional.empty();
         }
-        found.forEach(
-                (path, file) -> texts.put(path, new Content(secrets.inFile(path, file.text()), file.isExecutable())));
+        found.forEach((path, file) ->
+                texts.put(path, new Content(secrets.inFile(path, file.text()), file.isExecutable())));
         return Optional.of(place);
     }
 

@@ -192,10 +192,11 @@ final class ReplayReader {
             }
             numbered.add(new Step(number, step.call(), recorded, overlaps, lookups, bindings.now(), failure));
         }
-        files.texts().forEach((path, file) -> Piece.names(List.of(file.text())).stream()
-                .filter(word -> bindings.now().containsKey(word))
-                .forEach(word -> warnings.add("The file " + VisibleText.of(path) + " has " + word
-                        + ", which stays as it is there, while the steps look it up.")));
+        files.texts()
+                .forEach((path, file) -> Piece.names(List.of(file.text())).stream()
+                        .filter(word -> bindings.now().containsKey(word))
+                        .forEach(word -> warnings.add("The file " + VisibleText.of(path) + " has " + word
+                                + ", which stays as it is there, while the steps look it up.")));
         return numbered;
     }
 

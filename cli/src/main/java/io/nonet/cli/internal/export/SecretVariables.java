@@ -83,14 +83,13 @@ final class SecretVariables {
         }
         int count = counts.merge(kind, 1, Integer::sum);
         boolean isNumbered = kind.equals(SecretMask.PRIVATE_KEY) || kind.equals(SecretMask.UUID);
-        Optional<String> placeholder =
-                switch (kind) {
-                    case SecretMask.PRIVATE_KEY -> Optional.empty();
-                    case SecretMask.BASE64_KEY -> Optional.of("A".repeat(43) + "=");
+        Optional<String> placeholder = switch (kind) {
+            case SecretMask.PRIVATE_KEY -> Optional.empty();
+            case SecretMask.BASE64_KEY -> Optional.of("A".repeat(43) + "=");
 
-                    // Tokens and IDs must have this form, and passwords may.
-                    default -> Optional.of("00000000-0000-4000-8000-000000000000");
-                };
+            // Tokens and IDs must have this form, and passwords may.
+            default -> Optional.of("00000000-0000-4000-8000-000000000000");
+        };
         return new Variable("REPLAY_" + kind + (isNumbered ? "_" + count : ""), use, placeholder, Optional.empty());
     }
 }

@@ -51,9 +51,11 @@ record CloudRemoval(CliContext context) {
     /** Removes the run of a cluster that was launched from this folder. Only names other runs with the cluster's name. */
     void down(String cluster) {
         DropletProvisioner droplets = context.droplets();
-        List<RunId> own = droplets.run(cluster).map(List::of).orElseGet(() -> droplets.ownRuns().stream()
-                .filter(run -> run.cluster().equals(cluster))
-                .toList());
+        List<RunId> own = droplets.run(cluster)
+                .map(List::of)
+                .orElseGet(() -> droplets.ownRuns().stream()
+                        .filter(run -> run.cluster().equals(cluster))
+                        .toList());
         if (!own.isEmpty()) {
             own.forEach(this::down);
             return;

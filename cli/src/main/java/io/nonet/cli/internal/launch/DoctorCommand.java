@@ -140,12 +140,11 @@ public final class DoctorCommand extends ClusterCommand {
     record Finding(String subject, Kind kind, String text) {
         /** The finding for something that a cluster needs from Docker and its host. */
         static Finding of(Requirement requirement) {
-            Kind kind =
-                    switch (requirement.state()) {
-                        case MET -> Kind.OK;
-                        case UNKNOWN -> Kind.NOTE;
-                        case MISSING -> Kind.PROBLEM;
-                    };
+            Kind kind = switch (requirement.state()) {
+                case MET -> Kind.OK;
+                case UNKNOWN -> Kind.NOTE;
+                case MISSING -> Kind.PROBLEM;
+            };
             String remedy = kind == Kind.PROBLEM ? "\n  What to do: " + requirement.remedy() : "";
             return new Finding(requirement.subject(), kind, requirement.found() + remedy);
         }

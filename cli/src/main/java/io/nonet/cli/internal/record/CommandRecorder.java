@@ -198,8 +198,10 @@ public final class CommandRecorder {
 
     private CommandInput input(KeptRun run, String name, Path copy, List<String> stored) {
         boolean isCopied = !name.equals(CommandInput.STANDARD_INPUT)
-                && InputCopy.write(context.workingDirectory().resolve(name), copy, text -> timeline.redaction()
-                        .apply(SecretMask.text(text, stored)));
+                && InputCopy.write(
+                        context.workingDirectory().resolve(name),
+                        copy,
+                        text -> timeline.redaction().apply(SecretMask.text(text, stored)));
         return new CommandInput(
                 SecretMask.words(List.of(name)).get(0),
                 isCopied ? Optional.of(run.folder().relativize(copy).toString()) : Optional.empty());

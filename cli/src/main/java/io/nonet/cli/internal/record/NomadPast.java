@@ -185,15 +185,17 @@ final class NomadPast {
         deployments.addTime(allocation.createIndex(), allocation.createTime());
         deployments.addTime(allocation.modifyIndex(), allocation.modifyTime());
         add(allocation.createTime(), state(allocation, "run", "pending"));
-        allocation.taskStates().forEach((task, state) -> state.events().forEach(event -> {
-            String source = allocation.name() + " " + allocation.id().substring(0, 8) + " " + task;
-            add(
-                    event.time(),
-                    new LogLine(
-                            allocation.nodeName(),
-                            source,
-                            event.type() + ": " + SecretMask.text(event.displayMessage())));
-        }));
+        allocation
+                .taskStates()
+                .forEach((task, state) -> state.events().forEach(event -> {
+                    String source = allocation.name() + " " + allocation.id().substring(0, 8) + " " + task;
+                    add(
+                            event.time(),
+                            new LogLine(
+                                    allocation.nodeName(),
+                                    source,
+                                    event.type() + ": " + SecretMask.text(event.displayMessage())));
+                }));
         allocation.taskStates().values().stream()
                 .map(TaskState::startedAt)
                 .filter(Objects::nonNull)

@@ -65,8 +65,9 @@ public final class OutputTail {
     public void record(Cluster cluster, String node, List<String> command, int exitCode) {
         try {
             Redaction redaction = Redaction.of(ClusterDirectory.of(cluster).secrets());
-            StoredValues.lend(ClusterDirectory.of(cluster), stored -> cluster.timeline()
-                    .record(masked(node, command, exitCode, stored, redaction)));
+            StoredValues.lend(
+                    ClusterDirectory.of(cluster),
+                    stored -> cluster.timeline().record(masked(node, command, exitCode, stored, redaction)));
         } catch (IOException e) {
             cluster.timeline().record(Step.warning("the output on " + node + " cannot be masked, so it is left out"));
         }

@@ -142,11 +142,12 @@ final class RecordedJobs {
 
     /** Masked as if the user had stored them by hand. */
     private void addSecrets(String option, Map<String, Map<String, String>> byPath) {
-        new TreeMap<>(byPath).forEach((path, values) -> new TreeMap<>(values).forEach((key, value) -> {
-            String masked = SecretMask.words(List.of("vault", "kv", "v=" + value), stored)
-                    .get(2);
-            options.add(option + path + "/" + key + masked.substring(1));
-        }));
+        new TreeMap<>(byPath)
+                .forEach((path, values) -> new TreeMap<>(values).forEach((key, value) -> {
+                    String masked = SecretMask.words(List.of("vault", "kv", "v=" + value), stored)
+                            .get(2);
+                    options.add(option + path + "/" + key + masked.substring(1));
+                }));
     }
 
     private void addText(String option, String ending, String text) {

@@ -86,9 +86,11 @@ final class AnswerChecks {
         ask("a service's health", () -> consul.health().passing("nomad"));
         ask("a node's checks", () -> consul.health().node(node));
         ask("all checks", () -> consul.health().allChecks());
-        ask("a blocking query", () -> consul.health()
-                .service("nomad", BlockingQuery.starting(Duration.ofSeconds(1)))
-                .value());
+        ask(
+                "a blocking query",
+                () -> consul.health()
+                        .service("nomad", BlockingQuery.starting(Duration.ofSeconds(1)))
+                        .value());
         ask("an agent's checks", () -> {
             consul.services()
                     .register(ServiceRegistration.of(NAME, 1).withCheck(ServiceCheck.ttl(NAME, Duration.ofHours(1))));
@@ -145,16 +147,20 @@ final class AnswerChecks {
         ask("a job's summary", history::summary);
         ask("a job's versions", history::versions);
         ask("a job's deployments", history::deployments);
-        ask("an evaluation", () -> nomad.evaluations()
-                .read(history.evaluations().get(0).id()));
+        ask(
+                "an evaluation",
+                () -> nomad.evaluations().read(history.evaluations().get(0).id()));
         ask("the allocations", () -> nomad.allocations().list());
         ask("an allocation", () -> nomad.allocations().read(allocation.get().id()));
-        ask("a node's allocations", () -> nomad.nodes()
-                .allocations(allocation.get().nodeId()));
-        ask("an allocation's ports", () -> nomad.allocations()
-                .ports(allocation.get().id()));
-        ask("an allocation's checks", () -> nomad.allocations()
-                .checks(allocation.get().id()));
+        ask(
+                "a node's allocations",
+                () -> nomad.nodes().allocations(allocation.get().nodeId()));
+        ask(
+                "an allocation's ports",
+                () -> nomad.allocations().ports(allocation.get().id()));
+        ask(
+                "an allocation's checks",
+                () -> nomad.allocations().checks(allocation.get().id()));
         ask("a service", () -> nomad.services().instances(id));
         ask("the events", () -> events(nomad, allocation.get()));
     }

@@ -27,10 +27,14 @@ record FactChecks(Checks checks, Cluster cluster) {
     void run() {
         String version = Placement.scheduler(cluster.topology());
         checks.attempt("fact/job-settings", () -> JobSettingsCheck.run(cluster.nomad(), version));
-        checks.compare("datacenter-wildcards", VersionFacts.DATACENTER_WILDCARDS, version, () -> nomad().jobs()
-                .plan(sleeping("anywhere", "service")
-                        .with(job -> job.putArray("Datacenters").add("*")))
-                .isPlaceable());
+        checks.compare(
+                "datacenter-wildcards",
+                VersionFacts.DATACENTER_WILDCARDS,
+                version,
+                () -> nomad().jobs()
+                        .plan(sleeping("anywhere", "service")
+                                .with(job -> job.putArray("Datacenters").add("*")))
+                        .isPlaceable());
         checks.compare(
                 "node-pools",
                 VersionFacts.NODE_POOLS,
@@ -40,9 +44,11 @@ record FactChecks(Checks checks, Cluster cluster) {
         checks.compare("raw-exec-memory", VersionFacts.RAW_EXEC_LIMITS_MEMORY, onFirstClient(), this::limitsMemory);
         checks.compare("consul-identity", VersionFacts.LOGS_IN_TO_CONSUL, onFirstClient(), this::logsInToConsul);
         checks.compare("stop-of-groups", VersionFacts.STOPS_ONE_GROUP, version, this::stopsOneGroup);
-        checks.compare("system-deployments", VersionFacts.SYSTEM_DEPLOYMENTS, version, () -> start("deployed", "system")
-                .deployment()
-                .isPresent());
+        checks.compare(
+                "system-deployments",
+                VersionFacts.SYSTEM_DEPLOYMENTS,
+                version,
+                () -> start("deployed", "system").deployment().isPresent());
         checks.compare(
                 "system-evaluation",
                 VersionFacts.SKIPS_EVALUATIONS,
@@ -67,8 +73,11 @@ record FactChecks(Checks checks, Cluster cluster) {
 
     private boolean ignoresOldDisconnect() {
         String field = "MaxClientDisconnect";
-        nomad().jobs().run(sleeping("patient", "service").withCount(0).with(job -> job.withObject("/TaskGroups/0")
-                .put(field, Duration.ofHours(1).toNanos())));
+        nomad().jobs()
+                .run(sleeping("patient", "service")
+                        .withCount(0)
+                        .with(job -> job.withObject("/TaskGroups/0")
+                                .put(field, Duration.ofHours(1).toNanos())));
         return nomad().jobs()
                         .spec("patient")
                         .orElseThrow()

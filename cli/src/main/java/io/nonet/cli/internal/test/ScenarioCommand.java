@@ -292,8 +292,9 @@ public final class ScenarioCommand extends CliCommand {
         /** All scenarios share the largest of their clusters. */
         private int runOnDroplets(
                 List<ScenarioDescription> chosen, Map<String, Topology> topologies, Map<String, String> tags) {
-            Topology shared = Collections.max(topologies.values(), Comparator.comparingInt(one -> one.nodes()
-                    .size()));
+            Topology shared = Collections.max(
+                    topologies.values(),
+                    Comparator.comparingInt(one -> one.nodes().size()));
             chosen.forEach(
                     scenario -> requireFitOnDroplets(scenario, shared, shared.equals(topologies.get(scenario.name()))));
             if (dryRun) {

@@ -102,8 +102,9 @@ record ScenarioRunner(
             try (LauncherSession session = LauncherFactory.openSession()) {
                 session.getStore().put(Namespace.create(RunObserver.class), RunObserver.class, progress);
                 for (ScenarioDescription scenario : scenarios) {
-                    Optional.ofNullable(topologies.get(scenario.name())).ifPresent(topology -> session.getStore()
-                            .put(Namespace.create(Topology.class), scenario.test(), topology));
+                    Optional.ofNullable(topologies.get(scenario.name()))
+                            .ifPresent(topology -> session.getStore()
+                                    .put(Namespace.create(Topology.class), scenario.test(), topology));
                 }
                 runAll(session.getLauncher(), progress);
             }

@@ -153,15 +153,14 @@ record TortureOutcome(ScheduleResult result, Optional<WorkloadResult> workload, 
     /** One line for an event, with the time since the start. */
     static String line(ScheduleEvent event) {
         Fault fault = event.entry().fault();
-        String what =
-                switch (event.what()) {
-                    case INJECTED -> words(fault) + ": injected";
-                    case PROVED -> "confirmed: " + event.words();
-                    case VACUOUS -> "NO EFFECT: " + event.words();
-                    case NOT_INJECTED -> words(fault) + ": NOT INJECTED: " + event.words();
-                    case HEALED -> "healed: " + event.words();
-                    case NOT_HEALED -> "RECOVERY NOT CONFIRMED: " + event.words();
-                };
+        String what = switch (event.what()) {
+            case INJECTED -> words(fault) + ": injected";
+            case PROVED -> "confirmed: " + event.words();
+            case VACUOUS -> "NO EFFECT: " + event.words();
+            case NOT_INJECTED -> words(fault) + ": NOT INJECTED: " + event.words();
+            case HEALED -> "healed: " + event.words();
+            case NOT_HEALED -> "RECOVERY NOT CONFIRMED: " + event.words();
+        };
         return "%9s  %-4s %s"
                 .formatted(Words.seconds(event.at().toNanos()), event.id().orElse("-"), what);
     }

@@ -43,8 +43,9 @@ public final class UserCheck implements JobCheck {
         TargetAgents agents = TargetAgents.of(cluster, null);
         agents.connect(shell.environment(), cluster);
         // Last: the user may have installed other versions.
-        programs(cluster, agents).forEach(folder -> shell.environment()
-                .merge("PATH", folder.toString(), (path, last) -> path + File.pathSeparator + last));
+        programs(cluster, agents)
+                .forEach(folder -> shell.environment()
+                        .merge("PATH", folder.toString(), (path, last) -> path + File.pathSeparator + last));
         return shell;
     }
 

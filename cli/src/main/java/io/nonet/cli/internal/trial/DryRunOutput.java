@@ -94,18 +94,20 @@ final class DryRunOutput {
             run.substitutes().madeUp().forEach(job.putArray("madeUp")::add);
             run.notes().forEach(job.putArray("notes")::add);
             ArrayNode suspicions = job.putArray("suspicions");
-            run.suspicions().forEach(suspicion -> suspicions
-                    .addObject()
-                    .put("id", suspicion.id())
-                    .put("text", suspicion.text())
-                    .setAll(DiagnosisJson.location(suspicion.location())));
+            run.suspicions()
+                    .forEach(suspicion -> suspicions
+                            .addObject()
+                            .put("id", suspicion.id())
+                            .put("text", suspicion.text())
+                            .setAll(DiagnosisJson.location(suspicion.location())));
             ArrayNode advice = job.putArray("advice");
-            run.advice().forEach(change -> advice.addObject()
-                    .put("stanza", change.stanza())
-                    .put("why", change.why())
-                    .put("lines", change.lines())
-                    .put("tried", false)
-                    .setAll(DiagnosisJson.location(change.location())));
+            run.advice()
+                    .forEach(change -> advice.addObject()
+                            .put("stanza", change.stanza())
+                            .put("why", change.why())
+                            .put("lines", change.lines())
+                            .put("tried", false)
+                            .setAll(DiagnosisJson.location(change.location())));
         }
         return json;
     }

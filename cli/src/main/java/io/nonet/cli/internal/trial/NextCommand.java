@@ -194,13 +194,15 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
     /** Empty unless the problem's group has a service. */
     private Optional<Step> asCache(Problem problem) {
         Subject subject = problem.subject();
-        List<String> services = subject.service().map(List::of).orElseGet(() -> outcome.jobs().stream()
-                .flatMap(job -> job.model().lastingServices().stream()
-                        .filter(service -> service.job().equals(subject.job())
-                                && subject.group().equals(Optional.of(service.group())))
-                        .map(service -> GivenValues.hide(job.file(), service.name())))
-                .distinct()
-                .toList());
+        List<String> services = subject.service()
+                .map(List::of)
+                .orElseGet(() -> outcome.jobs().stream()
+                        .flatMap(job -> job.model().lastingServices().stream()
+                                .filter(service -> service.job().equals(subject.job())
+                                        && subject.group().equals(Optional.of(service.group())))
+                                .map(service -> GivenValues.hide(job.file(), service.name())))
+                        .distinct()
+                        .toList());
         if (services.isEmpty() || FindingType.WORK_LOST.matches(problem.finding())) {
             return Optional.empty();
         }

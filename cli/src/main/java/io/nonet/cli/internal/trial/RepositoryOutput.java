@@ -156,14 +156,11 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         for (JobFinding one : findings) {
             FindingType type = FindingType.of(one.id()).orElseThrow();
             if (one.isOpen() && type.canBeAccepted()) {
-                String text =
-                        switch (type) {
-                            case CANNOT_RUN, UNSUPPORTED, REGRESSION -> one.excerpt();
-                            default ->
-                                one.step().equals(JobReport.START) || one.step().equals(JobReport.DRY_RUN)
-                                        ? ""
-                                        : one.excerpt();
-                        };
+                String text = switch (type) {
+                    case CANNOT_RUN, UNSUPPORTED, REGRESSION -> one.excerpt();
+                    default ->
+                        one.step().equals(JobReport.START) || one.step().equals(JobReport.DRY_RUN) ? "" : one.excerpt();
+                };
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
                 if (one.isOfDisturbance() && !own.contains(one.step())) {
                     own.add(one.step());
@@ -217,14 +214,15 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         json.put("seconds", job.took().toMillis() / 1e3);
         json.set("problems", DiagnosisJson.problems(job.diagnosis()));
         ArrayNode findings = json.putArray("findings");
-        job.findings().forEach(one -> findings.addObject()
-                .put("id", one.id())
-                .put("kind", HumanText.word(one.kind()))
-                .put("step", one.step())
-                .put("text", one.text())
-                .put("file", one.place().file())
-                .put("line", one.place().line())
-                .put("accepted", one.acceptedBecause().orElse(null)));
+        job.findings()
+                .forEach(one -> findings.addObject()
+                        .put("id", one.id())
+                        .put("kind", HumanText.word(one.kind()))
+                        .put("step", one.step())
+                        .put("text", one.text())
+                        .put("file", one.place().file())
+                        .put("line", one.place().line())
+                        .put("accepted", one.acceptedBecause().orElse(null)));
         job.notChecked().forEach(json.putArray("notChecked")::add);
         json.set(
                 "trial",

@@ -74,11 +74,13 @@ final class TrialJson {
         addCoverage(row, List.of(one));
         row.set("findings", DiagnosisJson.findings(one.findings()));
         ArrayNode singles = row.putArray("singles");
-        one.details().stream().flatMap(details -> details.singles().stream()).forEach(single -> singles.addObject()
-                .put("group", single.group())
-                .put("downForSeconds", DiagnosisJson.seconds(Optional.of(single.downFor())))
-                .put("cameBack", single.cameBack())
-                .put("withData", single.withData().orElse(null)));
+        one.details().stream()
+                .flatMap(details -> details.singles().stream())
+                .forEach(single -> singles.addObject()
+                        .put("group", single.group())
+                        .put("downForSeconds", DiagnosisJson.seconds(Optional.of(single.downFor())))
+                        .put("cameBack", single.cameBack())
+                        .put("withData", single.withData().orElse(null)));
     }
 
     private static void addCoverage(ObjectNode json, List<JobTried> tried) {
@@ -89,10 +91,11 @@ final class TrialJson {
 
     private static void addClaims(ObjectNode json, List<JobTried> tried) {
         ArrayNode claims = json.putArray("claims");
-        TrialClaims.of(tried).forEach(claim -> claims.addObject()
-                .put("id", claim.id())
-                .put("state", claim.state())
-                .put("evidence", claim.evidence()));
+        TrialClaims.of(tried)
+                .forEach(claim -> claims.addObject()
+                        .put("id", claim.id())
+                        .put("state", claim.state())
+                        .put("evidence", claim.evidence()));
     }
 
     private static @Nullable Boolean survived(Verdict verdict) {

@@ -245,10 +245,13 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     /** Each once, with its disturbances. */
     private List<String> notes(List<JobTried> tried) {
         List<String> notes = new ArrayList<>();
-        byText(tried, one -> Stream.concat(
-                                Survival.singles(one).stream(), notesOf(one).map(Finding::text))
-                        .map(text ->
-                                (Survival.hasSeveralJobs(tried) ? ", job " + Survival.job(one) : "") + ": " + text))
+        byText(
+                        tried,
+                        one -> Stream.concat(
+                                        Survival.singles(one).stream(),
+                                        notesOf(one).map(Finding::text))
+                                .map(text -> (Survival.hasSeveralJobs(tried) ? ", job " + Survival.job(one) : "") + ": "
+                                        + text))
                 .forEach((text, labels) -> notes.add(labels + text));
         return notes;
     }

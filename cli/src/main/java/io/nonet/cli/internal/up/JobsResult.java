@@ -69,17 +69,16 @@ record JobsResult(List<Outcome> outcomes, UnaryOperator<String> shown) {
 
     private static String words(Outcome outcome) {
         boolean isBatch = outcome.job().model().isBatch();
-        String words =
-                switch (outcome.state()) {
-                    case STARTED -> isBatch ? "done" : "started";
-                    case UPDATED -> isBatch ? "done again" : "updated";
-                    case PROMOTED -> "updated, and its canaries promoted";
-                    case UNCHANGED -> "unchanged";
-                    case REGISTERED -> "registered";
-                    case FAILED -> "does not start";
-                    case WAITING -> "waits for a job that does not start";
-                    case REFUSED -> "cannot run";
-                };
+        String words = switch (outcome.state()) {
+            case STARTED -> isBatch ? "done" : "started";
+            case UPDATED -> isBatch ? "done again" : "updated";
+            case PROMOTED -> "updated, and its canaries promoted";
+            case UNCHANGED -> "unchanged";
+            case REGISTERED -> "registered";
+            case FAILED -> "does not start";
+            case WAITING -> "waits for a job that does not start";
+            case REFUSED -> "cannot run";
+        };
         return words
                 + (outcome.job().substitutes().standIns() && outcome.state() != State.REFUSED
                         ? ", with stand-ins"

@@ -195,19 +195,26 @@ public record ClusterStatus(CheckedStatus status) {
         topology().allow().forEach(json.putArray("allow")::add);
         status.refused().destinations().forEach(json.putArray("refused")::add);
         json.put("connect", topology().connect()).putNull("vault");
-        topology().vaultNode().ifPresent(node -> json.putObject("vault")
-                .put("node", node.name())
-                .put("version", topology().vaultVersion())
-                .put("status", vaultStatus())
-                .put("url", status.vault().map(found -> found.url().toString()).orElse(null)));
+        topology()
+                .vaultNode()
+                .ifPresent(node -> json.putObject("vault")
+                        .put("node", node.name())
+                        .put("version", topology().vaultVersion())
+                        .put("status", vaultStatus())
+                        .put(
+                                "url",
+                                status.vault()
+                                        .map(found -> found.url().toString())
+                                        .orElse(null)));
         ObjectNode datacenters = json.putObject("datacenters");
         for (String datacenter : topology().datacenters()) {
             topology().nodesIn(datacenter).stream().map(NodeSpec::name).forEach(datacenters.putArray(datacenter)::add);
         }
         ObjectNode voting = json.putObject("voters");
-        topology().agents().forEach(agent -> status.voters()
-                .getOrDefault(agent, List.of())
-                .forEach(voting.putArray(agent.label())::add));
+        topology()
+                .agents()
+                .forEach(agent ->
+                        status.voters().getOrDefault(agent, List.of()).forEach(voting.putArray(agent.label())::add));
         status.warnings().forEach(json.putArray("warnings")::add);
         json.set("nodes", json(status.nodes()));
         return json;

@@ -279,10 +279,12 @@ public final class ForwardCommand extends ClusterCommand {
                         .put("address", address())
                         .put("port", forwarder.address().getPort());
                 ArrayNode healthy = line.putArray("instances");
-                instances.healthy().forEach(one -> healthy.addObject()
-                        .put("node", one.node())
-                        .put("address", one.address())
-                        .put("port", one.port()));
+                instances
+                        .healthy()
+                        .forEach(one -> healthy.addObject()
+                                .put("node", one.node())
+                                .put("address", one.address())
+                                .put("port", one.port()));
                 terminal.print(line.put("unhealthy", instances.unhealthy()).toString());
             }
         }

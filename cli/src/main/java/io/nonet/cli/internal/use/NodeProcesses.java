@@ -32,9 +32,10 @@ record NodeProcesses(Map<String, Process> byNode) {
      */
     static NodeProcesses start(Map<String, ProcessBuilder> programs, boolean isPiped) {
         if (isPiped) {
-            programs.values().forEach(program -> program.redirectInput(Redirect.PIPE)
-                    .redirectOutput(Redirect.PIPE)
-                    .redirectError(Redirect.PIPE));
+            programs.values()
+                    .forEach(program -> program.redirectInput(Redirect.PIPE)
+                            .redirectOutput(Redirect.PIPE)
+                            .redirectError(Redirect.PIPE));
         }
         return new NodeProcesses(
                 Parallel.byItem(List.copyOf(programs.keySet()), node -> start(requireNonNull(programs.get(node)))));

@@ -105,15 +105,18 @@ final class ServiceLookup {
 
     /** Returns the services of the jobs that are not stopped, which may have no instance yet. */
     List<Service> declared() {
-        return ask(Agent.NOMAD, (server, limit) -> nomad(server, limit, ALL_NAMESPACES).stale().jobs().list().stream()
-                        .filter(job -> !job.stop() && job.parentId().isEmpty())
-                        .flatMap(job -> nomad(server, limit, job.namespace()).stale().jobs().spec(job.id()).stream())
-                        .flatMap(spec -> JobModel.of(spec).allServices().stream()
-                                .filter(block -> !block.hasVariableInName())
-                                .map(block -> new Service(
-                                        block.name(),
-                                        Optional.of(spec.namespace()).filter(any -> block.isInNomad()))))
-                        .toList())
+        return ask(
+                        Agent.NOMAD,
+                        (server, limit) -> nomad(server, limit, ALL_NAMESPACES).stale().jobs().list().stream()
+                                .filter(job -> !job.stop() && job.parentId().isEmpty())
+                                .flatMap(job ->
+                                        nomad(server, limit, job.namespace()).stale().jobs().spec(job.id()).stream())
+                                .flatMap(spec -> JobModel.of(spec).allServices().stream()
+                                        .filter(block -> !block.hasVariableInName())
+                                        .map(block -> new Service(
+                                                block.name(),
+                                                Optional.of(spec.namespace()).filter(any -> block.isInNomad()))))
+                                .toList())
                 .orElse(List.of());
     }
 
@@ -178,9 +181,12 @@ final class ServiceLookup {
             return Optional.empty();
         }
         if (!publishedPorts.containsKey(instance.allocation())) {
-            ask(Agent.NOMAD, true, (server, limit) -> nomad(server, limit, ALL_NAMESPACES)
-                            .allocations()
-                            .publishedPorts(instance.allocation()))
+            ask(
+                            Agent.NOMAD,
+                            true,
+                            (server, limit) -> nomad(server, limit, ALL_NAMESPACES)
+                                    .allocations()
+                                    .publishedPorts(instance.allocation()))
                     .ifPresent(ports -> publishedPorts.put(instance.allocation(), ports));
         }
         return Optional.ofNullable(publishedPorts

@@ -33,10 +33,13 @@ public final class ServiceTable {
         FollowedCluster cluster = new FollowedCluster(context, name);
         ServiceLookup lookup = new ServiceLookup(cluster);
         List<Service> services = new ArrayList<>(lookup.declared());
-        cluster.now().topology().agents().forEach(agent -> lookup.listedIn(agent).orElse(List.of()).stream()
-                .filter(service -> !AgentSystem.OWN_SERVICES.contains(service.name())
-                        && !service.name().matches("vault|.*-sidecar-proxy"))
-                .forEach(services::add));
+        cluster.now()
+                .topology()
+                .agents()
+                .forEach(agent -> lookup.listedIn(agent).orElse(List.of()).stream()
+                        .filter(service -> !AgentSystem.OWN_SERVICES.contains(service.name())
+                                && !service.name().matches("vault|.*-sidecar-proxy"))
+                        .forEach(services::add));
         for (Service service : services.stream()
                 .distinct()
                 .sorted(Comparator.comparing(Service::toString))

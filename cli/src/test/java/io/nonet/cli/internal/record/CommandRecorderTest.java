@@ -85,8 +85,9 @@ class CommandRecorderTest {
             Files.writeString(files.findFirst().orElseThrow(), "{\"time\":", StandardOpenOption.APPEND);
         }
         Files.createFile(run.commandsFolder().resolve("empty.json"));
-        Parallel.forEach(List.of(0, 1, 2, 3), code -> start("exec --name nonet consul-1 -- x --name y")
-                .ended(code));
+        Parallel.forEach(
+                List.of(0, 1, 2, 3),
+                code -> start("exec --name nonet consul-1 -- x --name y").ended(code));
 
         assertThat(run.commands())
                 .extracting(command -> command.exitCode().orElse(-1))

@@ -42,10 +42,11 @@ class ReleasedSelftestTest {
         ObjectNode now = new SelftestReport(context, topology, RESULTS, true, Redaction.PRIVATE_KEYS).json();
 
         // These depend on the computer and the build.
-        released.remove("host").forEachEntry((name, value) -> assertThat(
-                        now.path("host").path(name).getNodeType())
-                .as(name)
-                .isEqualTo(value.getNodeType()));
+        released.remove("host")
+                .forEachEntry(
+                        (name, value) -> assertThat(now.path("host").path(name).getNodeType())
+                                .as(name)
+                                .isEqualTo(value.getNodeType()));
         assertThat(now.path("nonet").getNodeType())
                 .isEqualTo(released.remove("nonet").getNodeType());
         ReleasedJson.requireKept(released.toString(), now.toString());

@@ -96,9 +96,10 @@ class TortureOutcomeTest {
         assertThat(outcome.failure()).isEmpty();
         assertThat(outcome.reason())
                 .isEqualTo("ok: fine; no request succeeded during f2 (pause consul-1), so nothing is proved about it");
-        assertThat(outcome.lines()).anySatisfy(line -> assertThat(line)
-                .startsWith("requests while f1 (kill consul-0) ")
-                .contains("900 acknowledged"));
+        assertThat(outcome.lines())
+                .anySatisfy(line -> assertThat(line)
+                        .startsWith("requests while f1 (kill consul-0) ")
+                        .contains("900 acknowledged"));
         assertThat(judged(ok, 20, 900, window("f1 (kill consul-0)", 900)).reason())
                 .isEqualTo("ok: fine");
     }

@@ -51,12 +51,11 @@ class JobsFileCommandsTest {
             String one = key.isPath()
                     ? "/a"
                     : key.choices().isEmpty() ? "2" : key.choices().get(0);
-            String value =
-                    switch (key.shape()) {
-                        case FLAG -> "true";
-                        case NAMED -> "{a/b: " + (key.isSecret() ? "{env: S}" : one) + "}";
-                        default -> one;
-                    };
+            String value = switch (key.shape()) {
+                case FLAG -> "true";
+                case NAMED -> "{a/b: " + (key.isSecret() ? "{env: S}" : one) + "}";
+                default -> one;
+            };
             repository.write("nonet.yaml", "jobs: {web: {files: web.nomad, " + key.name() + ": " + value + "}}");
             Settings inFile = JobsFile.read(repository.folder.resolve("nonet.yaml"), "nonet.yaml", TrialKeys.IN_FILE)
                     .jobs()

@@ -104,8 +104,9 @@ public final class DigitalOceanApi {
     /** Whether a droplet has this tag. */
     public boolean hasDropletsOnce(String tag) {
         Call call = Call.get("/v2/droplets?per_page=1&tag_name=" + encoded(tag));
-        return orIfNotFound(false, () -> !readAll(call, once(call), "droplets", Droplet.class)
-                .isEmpty());
+        return orIfNotFound(
+                false,
+                () -> !readAll(call, once(call), "droplets", Droplet.class).isEmpty());
     }
 
     /** Creates droplets. They are {@code new}, and have no addresses yet. */

@@ -38,9 +38,11 @@ final class Streams {
     private final ResumableConnection connection;
 
     Streams(SshAccess access, SshAddress address, Latency latency, Duration limit) throws IOException {
-        connection =
-                new ResumableConnection(access, address, latency, frame -> Optional.ofNullable(open.get(frame.stream))
-                        .ifPresent(stream -> stream.receive(frame)));
+        connection = new ResumableConnection(
+                access,
+                address,
+                latency,
+                frame -> Optional.ofNullable(open.get(frame.stream)).ifPresent(stream -> stream.receive(frame)));
         connection.connect(limit);
     }
 

@@ -172,8 +172,9 @@ class DigitalOceanApiTest {
     void parsesErrorPagesOfProxies() {
         replies(502, PAGE);
         assertThatThrownBy(() -> api.createTag("x"))
-                .isInstanceOfSatisfying(DigitalOceanException.class, e -> assertThat(e.mayHaveHappened())
-                        .isTrue())
+                .isInstanceOfSatisfying(
+                        DigitalOceanException.class,
+                        e -> assertThat(e.mayHaveHappened()).isTrue())
                 .hasMessageContaining("502: a web page: 502 Bad Gateway");
     }
 
@@ -192,8 +193,9 @@ class DigitalOceanApiTest {
     void repeatsNoCallThatCreatesSomething() {
         answers.add(new SocketTimeoutException("timeout"));
         assertThatThrownBy(() -> api.createTag("x"))
-                .isInstanceOfSatisfying(DigitalOceanException.class, e -> assertThat(e.mayHaveHappened())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        DigitalOceanException.class,
+                        e -> assertThat(e.mayHaveHappened()).isTrue());
         assertThat(calls).hasSize(1);
     }
 
@@ -201,8 +203,9 @@ class DigitalOceanApiTest {
     void knowsThatARefusedConnectionSentNothing() {
         answers.add(new ConnectException("refused"));
         assertThatThrownBy(() -> api.createTag("x"))
-                .isInstanceOfSatisfying(DigitalOceanException.class, e -> assertThat(e.mayHaveHappened())
-                        .isFalse());
+                .isInstanceOfSatisfying(
+                        DigitalOceanException.class,
+                        e -> assertThat(e.mayHaveHappened()).isFalse());
     }
 
     @Test

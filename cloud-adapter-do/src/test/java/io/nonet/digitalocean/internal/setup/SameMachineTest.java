@@ -100,7 +100,8 @@ class SameMachineTest {
                 .matcher(recipe)
                 .results()
                 .forEach(found -> folders.addAll(List.of(found.group(1).split(" "))));
-        assertThat(folders).isNotEmpty().allSatisfy(folder -> assertThat(MachineSetUp.text("layout.sh"))
-                .contains(folder));
+        assertThat(folders)
+                .isNotEmpty()
+                .allSatisfy(folder -> assertThat(MachineSetUp.text("layout.sh")).contains(folder));
     }
 }

@@ -168,8 +168,10 @@ class SshMachineTest {
                                         InputStream.nullInputStream())))
                         .allMatch(ExecResult::succeeded),
                 () -> {
-                    Awaitility.await("all run").atMost(LIMIT).until(() -> commands.stream()
-                            .allMatch(number -> Files.exists(folder.resolve("started-" + number))));
+                    Awaitility.await("all run")
+                            .atMost(LIMIT)
+                            .until(() -> commands.stream()
+                                    .allMatch(number -> Files.exists(folder.resolve("started-" + number))));
                     wasDown.set(!machine.isUp());
                     touch(folder.resolve("checked"));
                 }));

@@ -88,9 +88,10 @@ public final class ClientView {
     public boolean isOff(Allocation allocation) {
         return looks.containsKey(allocation.nodeName())
                 ? look(allocation).isEmpty()
-                : faults.stream().anyMatch(fault -> fault.footprint()
-                        .breaks()
-                        .contains(allocation.nodeName() + "/" + Service.LINK.label()));
+                : faults.stream()
+                        .anyMatch(fault -> fault.footprint()
+                                .breaks()
+                                .contains(allocation.nodeName() + "/" + Service.LINK.label()));
     }
 
     /** Whether any of its tasks has a process. */

@@ -116,11 +116,14 @@ public final class EarlyExitCheck {
         if (seen instanceof Observation.Fault fault && fault.stage() == FaultStage.INJECTED) {
             // Of two sides, the smaller one is first. A fault of a service, and a ring, have none.
             return fault.affected()
-                    .map(parts -> parts.node().map(node::equals).orElseGet(() -> parts.sides()
-                            .map(sides -> sides.from().contains(node)
-                                    || (sides.to().contains(node)
-                                            && sides.to().size() <= sides.from().size()))
-                            .orElse(true)))
+                    .map(parts -> parts.node()
+                            .map(node::equals)
+                            .orElseGet(() -> parts.sides()
+                                    .map(sides -> sides.from().contains(node)
+                                            || (sides.to().contains(node)
+                                                    && sides.to().size()
+                                                            <= sides.from().size()))
+                                    .orElse(true)))
                     .orElse(true);
         }
         return seen instanceof Observation.Step step && step.description().startsWith("on " + node + ": ");

@@ -221,14 +221,13 @@ public final class ClusterImages {
             });
         } catch (MachineException e) {
             String error = Story.reason(e);
-            String remedy =
-                    switch (PullError.of(name.toString(), error)) {
-                        case FORMAT ->
-                            "its layers are probably packed with zstd, and this cluster's Docker is older than 23. Launch a new cluster";
-                        case FULL_DISK ->
-                            "make room for the clients: while it loads the image, each needs three times its size";
-                        default -> throw e;
-                    };
+            String remedy = switch (PullError.of(name.toString(), error)) {
+                case FORMAT ->
+                    "its layers are probably packed with zstd, and this cluster's Docker is older than 23. Launch a new cluster";
+                case FULL_DISK ->
+                    "make room for the clients: while it loads the image, each needs three times its size";
+                default -> throw e;
+            };
             throw new MissingImageException("which the clients cannot load: " + error, remedy, true);
         }
     }
@@ -314,8 +313,9 @@ public final class ClusterImages {
 
     /** False if the client has no such image. */
     private static boolean tag(Machine client, ImageName name, List<String> names) {
-        return names.stream().allMatch(other -> client.exec(SHORT, List.of("docker", "tag", name.toString(), other))
-                .succeeded());
+        return names.stream()
+                .allMatch(other -> client.exec(SHORT, List.of("docker", "tag", name.toString(), other))
+                        .succeeded());
     }
 
     /** As Go names it. */

@@ -21,7 +21,9 @@ public final class PauseImage {
     /** Makes it on the clients that lack it. */
     public static void provide(Cluster cluster) {
         List<String> command = List.of("bash", "-c", Resources.text(DockerProvisioner.class, SCRIPT));
-        Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> Machine.of(cluster, client)
-                .run(Duration.ofMinutes(2), "cannot build the pause image", command));
+        Parallel.forEach(
+                cluster.topology().nomadClients(Driver.DOCKER),
+                client -> Machine.of(cluster, client)
+                        .run(Duration.ofMinutes(2), "cannot build the pause image", command));
     }
 }

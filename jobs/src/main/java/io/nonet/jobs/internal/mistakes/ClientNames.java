@@ -113,9 +113,10 @@ final class ClientNames {
                             "logging driver",
                             one.path(one.has("type") ? "type" : "driver").asText(),
                             LOGGERS));
-            Stream.of("mount", "mounts").forEach(key -> config.path(key)
-                    .forEach(one ->
-                            check(block, name, "mount type", one.path("type").asText(), MOUNTS)));
+            Stream.of("mount", "mounts")
+                    .forEach(key -> config.path(key)
+                            .forEach(one -> check(
+                                    block, name, "mount type", one.path("type").asText(), MOUNTS)));
         }
     }
 

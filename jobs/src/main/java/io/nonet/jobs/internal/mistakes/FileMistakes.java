@@ -101,22 +101,26 @@ public final class FileMistakes {
                         .forEach(mistake -> found.add(block.obstacle(driver + mistake)));
             }
         }
-        job.proxies().stream().filter(ProxyBlock::runsInDocker).forEach(proxy -> proxy.ownProgram()
-                .ifPresent(task -> DriverOptions.of("docker")
-                        .mistakesInPart(json.at(task.pointer()).path("Config"), knowsAllNames)
-                        .forEach(mistake ->
-                                found.add(task.obstacle("the driver of task " + proxy.taskName() + " " + mistake)))));
+        job.proxies().stream()
+                .filter(ProxyBlock::runsInDocker)
+                .forEach(proxy -> proxy.ownProgram()
+                        .ifPresent(task -> DriverOptions.of("docker")
+                                .mistakesInPart(json.at(task.pointer()).path("Config"), knowsAllNames)
+                                .forEach(mistake -> found.add(
+                                        task.obstacle("the driver of task " + proxy.taskName() + " " + mistake)))));
         return found;
     }
 
     private Optional<String> inText(GoTemplate template) {
         TemplateSyntax syntax = template.syntax();
-        return syntax.error().or(template::wrongVariable).or(() -> syntax.unknownFunctions().stream()
-                .filter(name -> !name.equals(TemplateData.PLACEHOLDER))
-                .filter(name -> knowsAllNames
-                        || Typos.meant(name, TemplateSyntax.FUNCTIONS).isPresent())
-                .findFirst()
-                .map(name -> "calls the function " + name + ", which does not exist"
-                        + Typos.suggestion(name, TemplateSyntax.FUNCTIONS)));
+        return syntax.error()
+                .or(template::wrongVariable)
+                .or(() -> syntax.unknownFunctions().stream()
+                        .filter(name -> !name.equals(TemplateData.PLACEHOLDER))
+                        .filter(name -> knowsAllNames
+                                || Typos.meant(name, TemplateSyntax.FUNCTIONS).isPresent())
+                        .findFirst()
+                        .map(name -> "calls the function " + name + ", which does not exist"
+                                + Typos.suggestion(name, TemplateSyntax.FUNCTIONS)));
     }
 }

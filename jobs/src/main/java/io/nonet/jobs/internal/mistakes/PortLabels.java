@@ -63,8 +63,9 @@ final class PortLabels {
         return (!lacks(label) && !label.matches("\\d+"))
                 || labels.stream()
                         .anyMatch(known -> inVariable(known).equals(name)
-                                || group.tasks().stream().anyMatch(other -> inVariable(other.name() + "_" + known)
-                                        .equals(name)));
+                                || group.tasks().stream()
+                                        .anyMatch(other -> inVariable(other.name() + "_" + known)
+                                                .equals(name)));
     }
 
     static String inVariable(String label) {

@@ -115,8 +115,9 @@ public final class ClientProperties {
                             && !Constraint.of(rule).holds(Optional.of(WithheldSettings.MASK)))
                     .forEach(rule ->
                             editor.at(rule.origin()).put("Operand", "is_set").put("RTarget", ""));
-            rules.spreads().forEach(spread -> redirected(spread.attribute(), topology)
-                    .ifPresent(target -> editor.at(spread.origin()).put("Attribute", target)));
+            rules.spreads()
+                    .forEach(spread -> redirected(spread.attribute(), topology)
+                            .ifPresent(target -> editor.at(spread.origin()).put("Attribute", target)));
         }
         return editor.spec();
     }

@@ -77,8 +77,9 @@ public record Constraint(String left, String operator, String right) {
             case "set_contains", "set_contains_all" -> parts(first).containsAll(parts(second));
             case "set_contains_any" -> !Collections.disjoint(parts(first), parts(second));
             case "in" ->
-                parts(second).stream().anyMatch(name -> new GoRegexp("^\\Q" + name.replace("*", "\\E.*\\Q") + "\\E$")
-                        .isFoundIn(first));
+                parts(second).stream()
+                        .anyMatch(
+                                name -> new GoRegexp("^\\Q" + name.replace("*", "\\E.*\\Q") + "\\E$").isFoundIn(first));
             default -> false;
         };
     }

@@ -57,8 +57,9 @@ public final class ClientOffer {
 
     /** Whether all clients let containers mount what is outside of their allocation. */
     public static boolean allowVolumes(Topology topology) {
-        return topology.nomadClients().stream().allMatch(client -> EffectiveSettings.of(topology, client, Agent.NOMAD)
-                .isOn(TaskRules.VOLUMES, false));
+        return topology.nomadClients().stream()
+                .allMatch(client ->
+                        EffectiveSettings.of(topology, client, Agent.NOMAD).isOn(TaskRules.VOLUMES, false));
     }
 
     private static Optional<Driver> driverOf(String property) {

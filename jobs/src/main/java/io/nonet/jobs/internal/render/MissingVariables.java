@@ -214,14 +214,13 @@ public final class MissingVariables {
     private ValueUse resolve(String path) {
         List<String> names = List.of(path.split("\\.", -1));
         String first = names.get(0);
-        ValueUse gap =
-                switch (first) {
-                    case "" -> dots.element();
-                    case "$" -> root;
-                    default ->
-                        Optional.ofNullable(bound.get(first))
-                                .orElseGet(() -> first.startsWith("$") ? new ValueUse(0) : root.field(first));
-                };
+        ValueUse gap = switch (first) {
+            case "" -> dots.element();
+            case "$" -> root;
+            default ->
+                Optional.ofNullable(bound.get(first))
+                        .orElseGet(() -> first.startsWith("$") ? new ValueUse(0) : root.field(first));
+        };
         for (String name : names.subList(1, names.size())) {
             if (!name.isEmpty()) {
                 gap = name.matches("\\d++") ? gap.element(false) : gap.field(name);

@@ -126,11 +126,12 @@ public record Settings(Map<String, Setting> byName) {
     }
 
     public <E extends Enum<E>> Optional<E> choice(Key key, Class<E> type) {
-        return text(key).map(text -> Stream.of(type.getEnumConstants())
-                .filter(value -> Key.word(value).equalsIgnoreCase(text))
-                .findFirst()
-                .orElseThrow(() ->
-                        key.wrong("expected one of " + String.join(", ", key.choices()) + ", found '" + text + "'")));
+        return text(key)
+                .map(text -> Stream.of(type.getEnumConstants())
+                        .filter(value -> Key.word(value).equalsIgnoreCase(text))
+                        .findFirst()
+                        .orElseThrow(() -> key.wrong(
+                                "expected one of " + String.join(", ", key.choices()) + ", found '" + text + "'")));
     }
 
     /** Returns the values of these keys as words of a command line, without those that may be secret. */

@@ -38,8 +38,9 @@ record StandInNetwork(JobEditor editor, Consumer<String> change) {
         });
         if (service.proxy().filter(ProxyBlock::isTransparent).isPresent()) {
             change.accept("an ordinary sidecar in place of the transparent proxy of " + service);
-            editor.at(service.origin()).findParents("TransparentProxy").forEach(proxy -> ((ObjectNode) proxy)
-                    .remove("TransparentProxy"));
+            editor.at(service.origin())
+                    .findParents("TransparentProxy")
+                    .forEach(proxy -> ((ObjectNode) proxy).remove("TransparentProxy"));
         }
         if (service.hasAddress()) {
             change.accept("the address of a stand-in for " + service);

@@ -290,16 +290,18 @@ public final class StandIns {
      */
     private List<String> mountPlainly(TaskBlock task, Consumer<String> change) {
         List<String> bound = new ArrayList<>();
-        task.mounts().forEach(mount -> mount.block().map(editor::at).ifPresent(json -> {
-            json.retain("type", "source", "target", "readonly", "tmpfs_options");
-            // Docker refuses a path that is missing, and Nonet cannot make these.
-            if (mount.isBind() && mount.source().matches("/(dev|proc|sys)/.*|(?!\\$\\{NOMAD_\\w+_DIR}).*\\$\\{.*")) {
-                change.accept("an empty folder in place of " + mount.source());
-                json.put("type", "tmpfs").remove("source");
-            } else if (mount.isBind()) {
-                bound.add(mount.source());
-            }
-        }));
+        task.mounts()
+                .forEach(mount -> mount.block().map(editor::at).ifPresent(json -> {
+                    json.retain("type", "source", "target", "readonly", "tmpfs_options");
+                    // Docker refuses a path that is missing, and Nonet cannot make these.
+                    if (mount.isBind()
+                            && mount.source().matches("/(dev|proc|sys)/.*|(?!\\$\\{NOMAD_\\w+_DIR}).*\\$\\{.*")) {
+                        change.accept("an empty folder in place of " + mount.source());
+                        json.put("type", "tmpfs").remove("source");
+                    } else if (mount.isBind()) {
+                        bound.add(mount.source());
+                    }
+                }));
         List<String> volumes = task.settings().get().volumes().stream()
                 .map(volume -> volume.replaceAll(",r?(slave|shared)\\b|:r?(slave|shared)$|(?<=:)r?(slave|shared),", ""))
                 .toList();

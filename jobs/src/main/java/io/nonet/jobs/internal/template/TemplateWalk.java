@@ -157,12 +157,11 @@ final class TemplateWalk {
                     && answer.call().secret.isPresent()
                     && Set.of("Data", "data").containsAll(answer.fields());
             boolean isCertain = scopes.pop().isCertain() && isAlwaysTrue;
-            Value dot =
-                    switch (keyword) {
-                        case "with", "range" -> value;
-                        case "define", "block" -> UNKNOWN;
-                        default -> outer.dot();
-                    };
+            Value dot = switch (keyword) {
+                case "with", "range" -> value;
+                case "define", "block" -> UNKNOWN;
+                default -> outer.dot();
+            };
             scopes.push(new Scope(dot, variables, isCertain));
         }
 
@@ -205,13 +204,12 @@ final class TemplateWalk {
             if (word.startsWith(".")) {
                 return fields(scopes.element().dot(), word);
             }
-            Value value =
-                    switch (word.charAt(0)) {
-                        case '"', '`' -> string(word);
-                        case '$' -> declaring(word).getOrDefault(word, UNKNOWN);
-                        case '(' -> depth < DEEPEST ? inParentheses(depth + 1) : UNKNOWN;
-                        default -> word.matches("0|[1-9]\\d*") ? new Numeral(word) : call(word, List.of(), at - 1);
-                    };
+            Value value = switch (word.charAt(0)) {
+                case '"', '`' -> string(word);
+                case '$' -> declaring(word).getOrDefault(word, UNKNOWN);
+                case '(' -> depth < DEEPEST ? inParentheses(depth + 1) : UNKNOWN;
+                default -> word.matches("0|[1-9]\\d*") ? new Numeral(word) : call(word, List.of(), at - 1);
+            };
             return isChained(at) ? fields(value, next()) : word.startsWith("$") ? field(value, List.of()) : value;
         }
 

@@ -20,27 +20,26 @@ final class TextFunctions {
     static String apply(String function, List<String> arguments) {
         String first = arguments.get(0);
         String last = arguments.get(arguments.size() - 1);
-        String result =
-                switch (function.replaceFirst("^sprig_", "")) {
-                    case "print" -> String.join("", arguments);
-                    case "printf" -> format(first, arguments);
-                    case "toLower", "lower" -> last.toLowerCase(Locale.ROOT);
-                    case "toUpper", "upper" -> last.toUpperCase(Locale.ROOT);
-                    case "trimSpace", "trim" -> arguments.size() == 1 ? last.strip() : UNKNOWN;
-                    case "toString" -> last;
-                    case "or" ->
-                        arguments.stream()
-                                .filter(one -> !one.isEmpty())
-                                .findFirst()
-                                .filter(one -> !one.contains(UNKNOWN))
-                                .orElse(UNKNOWN);
-                    case "default" -> last.isEmpty() ? first : last.contains(UNKNOWN) ? UNKNOWN : last;
-                    case "trimPrefix" -> replace(first, "^%s", "", last);
-                    case "trimSuffix" -> replace(first, "%s\\z", "", last);
-                    case "replaceAll", "replace" ->
-                        arguments.size() == 3 ? replace(first, "%s", arguments.get(1), last) : UNKNOWN;
-                    default -> UNKNOWN;
-                };
+        String result = switch (function.replaceFirst("^sprig_", "")) {
+            case "print" -> String.join("", arguments);
+            case "printf" -> format(first, arguments);
+            case "toLower", "lower" -> last.toLowerCase(Locale.ROOT);
+            case "toUpper", "upper" -> last.toUpperCase(Locale.ROOT);
+            case "trimSpace", "trim" -> arguments.size() == 1 ? last.strip() : UNKNOWN;
+            case "toString" -> last;
+            case "or" ->
+                arguments.stream()
+                        .filter(one -> !one.isEmpty())
+                        .findFirst()
+                        .filter(one -> !one.contains(UNKNOWN))
+                        .orElse(UNKNOWN);
+            case "default" -> last.isEmpty() ? first : last.contains(UNKNOWN) ? UNKNOWN : last;
+            case "trimPrefix" -> replace(first, "^%s", "", last);
+            case "trimSuffix" -> replace(first, "%s\\z", "", last);
+            case "replaceAll", "replace" ->
+                arguments.size() == 3 ? replace(first, "%s", arguments.get(1), last) : UNKNOWN;
+            default -> UNKNOWN;
+        };
         return result.length() > LONGEST ? UNKNOWN : result.replaceAll("\\*+", UNKNOWN);
     }
 

@@ -32,16 +32,22 @@ public final class Heartbeats {
     /** Waits until the current leader has received a heartbeat from each of these clients, even if it was elected meanwhile. */
     public void await(List<NodeSpec> clients) {
         String names = clients.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
-        story.premise("Nomad's leader received a heartbeat from " + names, () -> Polling.await(
-                        "a heartbeat from " + names, timers.heartbeatInterval().plus(Polling.SOON))
-                .untilAsserted(() -> {
-                    Duration sinceTermSeen = cluster.timeline().since(termSeenAt);
-                    assertThat(clients).allSatisfy(client -> assertThat(sinceHeartbeat(client))
-                            .isLessThan(sinceTermSeen));
-                    long before = term;
-                    remember(readTerm());
-                    assertThat(term).as("Raft term after the heartbeats").isEqualTo(before);
-                }));
+        story.premise(
+                "Nomad's leader received a heartbeat from " + names,
+                () -> Polling.await(
+                                "a heartbeat from " + names,
+                                timers.heartbeatInterval().plus(Polling.SOON))
+                        .untilAsserted(() -> {
+                            Duration sinceTermSeen = cluster.timeline().since(termSeenAt);
+                            assertThat(clients)
+                                    .allSatisfy(client ->
+                                            assertThat(sinceHeartbeat(client)).isLessThan(sinceTermSeen));
+                            long before = term;
+                            remember(readTerm());
+                            assertThat(term)
+                                    .as("Raft term after the heartbeats")
+                                    .isEqualTo(before);
+                        }));
     }
 
     /** The term of the leader that was seen last. */

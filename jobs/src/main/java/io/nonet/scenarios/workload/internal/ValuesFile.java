@@ -98,8 +98,10 @@ public final class ValuesFile {
                         + path + "; nested values need --vault-setup");
             }
             secrets.put(
-                    path, keys.properties().stream().collect(Collectors.toMap(Map.Entry::getKey, key -> key.getValue()
-                            .asText())));
+                    path,
+                    keys.properties().stream()
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey, key -> key.getValue().asText())));
         });
         return secrets;
     }

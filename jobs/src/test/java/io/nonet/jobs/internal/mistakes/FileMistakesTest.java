@@ -172,7 +172,8 @@ class FileMistakesTest {
     }
 
     private static void assertNames(@Nullable String word, List<String> mistakes) {
-        assertThat(mistakes).hasSize(word == null ? 0 : 1).allSatisfy(mistake -> assertThat(mistake)
-                .contains(word));
+        assertThat(mistakes)
+                .hasSize(word == null ? 0 : 1)
+                .allSatisfy(mistake -> assertThat(mistake).contains(word));
     }
 }

@@ -48,23 +48,20 @@ class ConstraintTest {
         Random random = new Random(1);
         for (int i = 0; i < 300; i++) {
             int[] n = random.ints(3, 1, 30).toArray();
-            List<Constraint> constraints =
-                    switch (i % 4) {
-                        case 0 ->
-                            List.of(
-                                    on("version", "> %d.%d.%d, < %d".formatted(n[0], n[1], n[2], n[0] + 1)),
-                                    on("!=", "1"));
-                        case 1 -> List.of(on(">", "" + n[0]), on("<=", "" + (n[0] + n[1])));
-                        case 2 ->
-                            List.of(
-                                    on("set_contains", "a" + n[0]),
-                                    on("set_contains", "b" + n[1]),
-                                    on("set_contains_any", "c,d"));
-                        default ->
-                            List.of(
-                                    on("regexp", "(?i)^(?P<kind>db|web)-[[:digit:]]{%d}$".formatted(n[0] % 5 + 1)),
-                                    on("regexp", "^web"));
-                    };
+            List<Constraint> constraints = switch (i % 4) {
+                case 0 ->
+                    List.of(on("version", "> %d.%d.%d, < %d".formatted(n[0], n[1], n[2], n[0] + 1)), on("!=", "1"));
+                case 1 -> List.of(on(">", "" + n[0]), on("<=", "" + (n[0] + n[1])));
+                case 2 ->
+                    List.of(
+                            on("set_contains", "a" + n[0]),
+                            on("set_contains", "b" + n[1]),
+                            on("set_contains_any", "c,d"));
+                default ->
+                    List.of(
+                            on("regexp", "(?i)^(?P<kind>db|web)-[[:digit:]]{%d}$".formatted(n[0] % 5 + 1)),
+                            on("regexp", "^web"));
+            };
 
             assertThat(Constraint.solutions("meta.a", constraints))
                     .as("%s", constraints)

@@ -131,8 +131,9 @@ public final class TopologyChoice {
         if (settings.isOn(NO_CONFIG)) {
             return Optional.empty();
         }
-        return settings.path(CONFIG).map(host.folder()::resolve).or(() -> defaultFiles(host.folder()).stream()
-                .findFirst());
+        return settings.path(CONFIG)
+                .map(host.folder()::resolve)
+                .or(() -> defaultFiles(host.folder()).stream().findFirst());
     }
 
     /** Whether the command line asks for a certain cluster. A {@code nonet.yaml} alone does not. */

@@ -82,13 +82,12 @@ record JobFindings(
     }
 
     JobReport refused(FindingType type, String reason) {
-        String result =
-                switch (type) {
-                    case UNSUPPORTED -> "unsupported";
-                    case CHANGE_NOT_CHECKED -> "not checked";
-                    case RENDER_FAILED, NOT_RENDERED -> "not rendered";
-                    default -> "cannot run";
-                };
+        String result = switch (type) {
+            case UNSUPPORTED -> "unsupported";
+            case CHANGE_NOT_CHECKED -> "not checked";
+            case RENDER_FAILED, NOT_RENDERED -> "not rendered";
+            default -> "cannot run";
+        };
         return withoutRun(result, List.of(first(type, reason)), false, List.of());
     }
 

@@ -133,14 +133,16 @@ public final class JobResults {
     }
 
     private synchronized void add(JobEntry entry, Supplier<JobReport> report) {
-        pending.put(entry.name(), () -> findings(entry, List.of())
-                .withChange(
-                        report.get(),
-                        regressions.getOrDefault(entry.name(), List.of()),
-                        dryRuns.getOrDefault(entry.name(), List.of()),
-                        () -> repository
-                                .filter(listed -> listed.mustCheck(entry))
-                                .isPresent()));
+        pending.put(
+                entry.name(),
+                () -> findings(entry, List.of())
+                        .withChange(
+                                report.get(),
+                                regressions.getOrDefault(entry.name(), List.of()),
+                                dryRuns.getOrDefault(entry.name(), List.of()),
+                                () -> repository
+                                        .filter(listed -> listed.mustCheck(entry))
+                                        .isPresent()));
         if (repository.isPresent() && !isDryRun) {
             JobReport job = requireNonNull(reports().get(entry.name()));
             lastLine = host.clock().instant();

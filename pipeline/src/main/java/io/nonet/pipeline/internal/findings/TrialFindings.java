@@ -58,8 +58,10 @@ final class TrialFindings {
                 .filter(problem -> problem.disturbances().contains(Evidence.START)
                         && showing(problem, known).isEmpty())
                 .toList();
-        return Diagnoser.of(result.disturbances(), ofStart, (tried, failure) -> known.stream()
-                .noneMatch(draft -> draft.standsFor(tried.disturbance(), failure)));
+        return Diagnoser.of(
+                result.disturbances(),
+                ofStart,
+                (tried, failure) -> known.stream().noneMatch(draft -> draft.standsFor(tried.disturbance(), failure)));
     }
 
     /** Returns the findings in the order of their problems, each of which has at least one. Those without a problem come last. */

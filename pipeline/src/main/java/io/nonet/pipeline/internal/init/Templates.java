@@ -83,31 +83,29 @@ final class Templates {
         String text = text(Stream.concat(templates.stream(), included).toList());
         ObjectNode gaps = MissingVariables.of(language, text);
         List<String> reads = new ArrayList<>(patterns(parts));
-        Optional<Recipe> recipe =
-                switch (language) {
-                    case GO -> Optional.empty();
-                    case PACK -> Optional.of(pack(templates, reads));
-                    case TERRAFORM -> Optional.of(terraform(templates, gaps, reads));
-                    case LEVANT -> {
-                        List<Path> files = values.near(first, "levant\\.(ya?ml|json|tf)", names(gaps));
-                        List<String> names = take(files, gaps, reads);
-                        yield Optional.of(
-                                Recipe.levant(text, gaps, names, Recipe.levantCheck(text, names, text(files) + gaps)));
-                    }
-                    case JINJA ->
-                        Optional.of(
-                                values.isOfAnsible(first)
-                                        ? ansible(templates, gaps, reads)
-                                        : jinja(
+        Optional<Recipe> recipe = switch (language) {
+            case GO -> Optional.empty();
+            case PACK -> Optional.of(pack(templates, reads));
+            case TERRAFORM -> Optional.of(terraform(templates, gaps, reads));
+            case LEVANT -> {
+                List<Path> files = values.near(first, "levant\\.(ya?ml|json|tf)", names(gaps));
+                List<String> names = take(files, gaps, reads);
+                yield Optional.of(
+                        Recipe.levant(text, gaps, names, Recipe.levantCheck(text, names, text(files) + gaps)));
+            }
+            case JINJA ->
+                Optional.of(
+                        values.isOfAnsible(first)
+                                ? ansible(templates, gaps, reads)
+                                : jinja(
+                                        gaps,
+                                        take(
+                                                values.near(first, "(values|vars)\\.(ya?ml|json)", names(gaps)),
                                                 gaps,
-                                                take(
-                                                        values.near(first, "(values|vars)\\.(ya?ml|json)", names(gaps)),
-                                                        gaps,
-                                                        reads)));
-                    case ENVSUBST ->
-                        Optional.of(Recipe.envsubst(
-                                text, gaps, take(values.ofEnvironment(first, names(gaps)), gaps, reads)));
-                };
+                                                reads)));
+            case ENVSUBST ->
+                Optional.of(Recipe.envsubst(text, gaps, take(values.ofEnvironment(first, names(gaps)), gaps, reads)));
+        };
         return recipe.map(found -> new Rendering(language, found, reads));
     }
 
@@ -153,8 +151,9 @@ final class Templates {
             reads.addAll(patterns(files));
         }
         // These would need a password, or ask another system.
-        known.values().removeIf(value -> Stream.of("!vault", "lookup(", "query(", "hostvars")
-                .anyMatch(value::contains));
+        known.values()
+                .removeIf(value ->
+                        Stream.of("!vault", "lookup(", "query(", "hostvars").anyMatch(value::contains));
         // A value is a template, too.
         Deque<String> open = new ArrayDeque<>(names(gaps));
         while (!open.isEmpty()) {

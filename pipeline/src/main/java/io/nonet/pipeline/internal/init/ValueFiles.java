@@ -23,9 +23,16 @@ record ValueFiles(Sources sources) {
 
     /** Whether Ansible renders it. */
     boolean isOfAnsible(Path template) {
-        return sources.above(template).stream().anyMatch(folder -> Stream.of(
-                        "ansible.cfg", "roles", "group_vars", "playbooks", "tasks/main.yml", "playbook.yml", "site.yml")
-                .anyMatch(sign -> Files.exists(folder.resolve(sign))));
+        return sources.above(template).stream()
+                .anyMatch(folder -> Stream.of(
+                                "ansible.cfg",
+                                "roles",
+                                "group_vars",
+                                "playbooks",
+                                "tasks/main.yml",
+                                "playbook.yml",
+                                "site.yml")
+                        .anyMatch(sign -> Files.exists(folder.resolve(sign))));
     }
 
     /** Returns the files in the folder {@code defaults} or {@code vars} of its role. */

@@ -57,9 +57,11 @@ final class CommonClusters {
     /** Where each is, by its name. */
     private static Map<String, List<Object>> volumes(Topology topology) {
         Map<String, List<Object>> places = new HashMap<>();
-        byName(topology).forEach((name, node) -> node.client().hostVolumes().forEach(volume -> places.computeIfAbsent(
-                        volume.name(), any -> new ArrayList<>())
-                .add(List.of(name, volume))));
+        byName(topology)
+                .forEach((name, node) -> node.client()
+                        .hostVolumes()
+                        .forEach(volume -> places.computeIfAbsent(volume.name(), any -> new ArrayList<>())
+                                .add(List.of(name, volume))));
         return places;
     }
 

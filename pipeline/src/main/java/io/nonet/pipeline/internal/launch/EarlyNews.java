@@ -85,9 +85,13 @@ final class EarlyNews {
 
     private boolean isAccepted(Problem problem) {
         return problem.evidence().stream()
-                .allMatch(seen -> seen.findings().stream().allMatch(finding -> accepted.stream()
-                        .anyMatch(entry -> entry.covers(
-                                finding.id(), seen.disturbance(), finding.text(), Accepted.subjectOf(finding)))));
+                .allMatch(seen -> seen.findings().stream()
+                        .allMatch(finding -> accepted.stream()
+                                .anyMatch(entry -> entry.covers(
+                                        finding.id(),
+                                        seen.disturbance(),
+                                        finding.text(),
+                                        Accepted.subjectOf(finding)))));
     }
 
     /** What a problem is known by. Further rounds may change its title, but it keeps its evidence. It is news again if it gets worse. */

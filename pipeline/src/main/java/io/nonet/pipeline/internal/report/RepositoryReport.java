@@ -50,8 +50,9 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
     /** Each thing that the result does not cover, after its jobs or their number. Those of most jobs come first. */
     public List<String> notChecked() {
         Map<String, List<String>> names = new LinkedHashMap<>();
-        jobs.forEach(job -> job.notChecked().forEach(gap -> names.computeIfAbsent(gap, any -> new ArrayList<>())
-                .add(job.name())));
+        jobs.forEach(job -> job.notChecked()
+                .forEach(gap ->
+                        names.computeIfAbsent(gap, any -> new ArrayList<>()).add(job.name())));
         return names.entrySet().stream()
                 .sorted(Comparator.comparingInt(gap -> -gap.getValue().size()))
                 .map(gap -> (gap.getValue().size() > MOST_NAMES

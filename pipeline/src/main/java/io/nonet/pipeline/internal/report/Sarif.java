@@ -51,9 +51,10 @@ public final class Sarif {
                         .putObject("message")
                         .put("text", text(note)));
         ArrayNode results = run.putArray("results");
-        report.jobs().forEach(job -> job.findings()
-                .forEach(
-                        finding -> add(results.addObject().put("ruleIndex", ids.indexOf(finding.id())), job, finding)));
+        report.jobs()
+                .forEach(job -> job.findings()
+                        .forEach(finding ->
+                                add(results.addObject().put("ruleIndex", ids.indexOf(finding.id())), job, finding)));
         return log.toPrettyString() + "\n";
     }
 
@@ -78,11 +79,12 @@ public final class Sarif {
                     result.withArrayProperty("relatedLocations").addObject().put("id", i),
                     finding.places().get(i));
         }
-        finding.acceptedBecause().ifPresent(reason -> result.putArray("suppressions")
-                .addObject()
-                .put("kind", "external")
-                .put("status", "accepted")
-                .put("justification", VisibleText.ofLines(reason)));
+        finding.acceptedBecause()
+                .ifPresent(reason -> result.putArray("suppressions")
+                        .addObject()
+                        .put("kind", "external")
+                        .put("status", "accepted")
+                        .put("justification", VisibleText.ofLines(reason)));
         result.putObject("properties").put("job", job.name()).put("step", finding.step());
     }
 

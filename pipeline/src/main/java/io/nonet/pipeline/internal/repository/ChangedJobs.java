@@ -119,9 +119,11 @@ public final class ChangedJobs {
 
     /** Whether its entry has other files, settings or another command than before. */
     public boolean hasChangedSettings(JobEntry job) {
-        return file.jobs().stream().filter(own -> own.name().equals(job.name())).anyMatch(own -> before(own)
-                .filter(former -> !former.inputs().equals(own.inputs()))
-                .isPresent());
+        return file.jobs().stream()
+                .filter(own -> own.name().equals(job.name()))
+                .anyMatch(own -> before(own)
+                        .filter(former -> !former.inputs().equals(own.inputs()))
+                        .isPresent());
     }
 
     /** Returns its entry before the changes, also under another name; empty if it had none. */

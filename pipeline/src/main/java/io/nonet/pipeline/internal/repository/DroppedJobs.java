@@ -77,8 +77,8 @@ public final class DroppedJobs {
                         file.shown(path) + " is in the repository, but not in this checkout."
                                 + "\nWhat to do: Check it out, or exclude it, with a reason."));
         Map<JobEntry, String> found = new LinkedHashMap<>();
-        search.reasons.forEach(
-                (path, why) -> found.put(file.defaults().as("./" + file.shown(path), List.of(path)), why));
+        search.reasons.forEach((path, why) ->
+                found.put(file.defaults().as("./" + file.shown(path), List.of(path)), why));
         return found;
     }
 

@@ -107,8 +107,9 @@ final class OtherEnvironments {
     }
 
     private static boolean usesAny(JobEntry job, Set<String> names) {
-        return job.files().stream().map(Sources::text).anyMatch(text -> names.stream()
-                .anyMatch(text::contains));
+        return job.files().stream()
+                .map(Sources::text)
+                .anyMatch(text -> names.stream().anyMatch(text::contains));
     }
 
     /** A file with all names of the known one replaces that. Any other must follow it, for which the command must be Nonet's own. */

@@ -89,12 +89,16 @@ final class VariableFiles {
 
     /** By both versions of its files, since a change may rename a variable in both places. */
     private List<String> variablesOf(JobEntry job) {
-        return declared.computeIfAbsent(job.name(), any -> job.files().stream()
-                .map(own -> isPack(job) ? own.resolveSibling("../variables.hcl").normalize() : own)
-                .flatMap(own -> Stream.of(
-                        InputFile.textOrNothing(own),
-                        changes.has(own) ? changes.oldText(own).orElse("") : ""))
-                .flatMap(text -> HclOutline.variables(text).stream())
-                .toList());
+        return declared.computeIfAbsent(
+                job.name(),
+                any -> job.files().stream()
+                        .map(own -> isPack(job)
+                                ? own.resolveSibling("../variables.hcl").normalize()
+                                : own)
+                        .flatMap(own -> Stream.of(
+                                InputFile.textOrNothing(own),
+                                changes.has(own) ? changes.oldText(own).orElse("") : ""))
+                        .flatMap(text -> HclOutline.variables(text).stream())
+                        .toList());
     }
 }

@@ -61,8 +61,10 @@ public record RequestReader(Host host, Frontend frontend) {
         settings.choice(THROUGH, Balancer.class).ifPresent(request::through);
         settings.text(CHECK).ifPresent(command -> request.check(check(command)));
         blaming(REQUEST, () -> settings.texts(REQUEST).forEach(text -> request.request(request(text))));
-        blaming(RECORDS, () -> settings.texts(RECORDS)
-                .forEach(text -> request.records(RecordRequests.parse(text, this::request))));
+        blaming(
+                RECORDS,
+                () -> settings.texts(RECORDS)
+                        .forEach(text -> request.records(RecordRequests.parse(text, this::request))));
         blaming(CACHE, () -> settings.texts(CACHE).forEach(request::cache));
         blaming(REQUEST_TIMEOUT, () -> settings.time(REQUEST_TIMEOUT).ifPresent(request::requestTimeout));
         blaming(MAX_OUTAGE, () -> settings.time(MAX_OUTAGE).ifPresent(request::maxOutage));

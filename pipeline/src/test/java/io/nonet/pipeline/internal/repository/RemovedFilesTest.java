@@ -70,8 +70,9 @@ class RemovedFilesTest {
         TestingRepository shallow = new TestingRepository(clone);
         assertThat(new RemovedFiles(clone).mayBeIncomplete()).isTrue();
 
-        assertThat(List.of(repository, shallow)).allSatisfy(one -> assertThatThrownBy(() -> one.changedSince("HEAD~1"))
-                .hasMessageContainingAll("nonet.yaml:4", "*.hlc"));
+        assertThat(List.of(repository, shallow))
+                .allSatisfy(one -> assertThatThrownBy(() -> one.changedSince("HEAD~1"))
+                        .hasMessageContainingAll("nonet.yaml:4", "*.hlc"));
     }
 
     @Test

@@ -54,12 +54,13 @@ public record DependencyGraph(List<Box> boxes, List<Arrow> arrows) {
 
     public static DependencyGraph of(List<JobTried> results) {
         Map<JobTried.Call, List<String>> verdicts = new LinkedHashMap<>();
-        results.forEach(result -> result.findings().forEach(finding -> finding.call()
-                .ifPresent(call -> verdicts.computeIfAbsent(call, any -> new ArrayList<>())
-                        .add(result.disturbance().replace("-dependency", "") + ": "
-                                + (finding.kind().equals(Finding.FAILURE)
-                                        ? "no"
-                                        : finding.is("dependency") ? "yes" : "?")))));
+        results.forEach(result -> result.findings()
+                .forEach(finding -> finding.call()
+                        .ifPresent(call -> verdicts.computeIfAbsent(call, any -> new ArrayList<>())
+                                .add(result.disturbance().replace("-dependency", "") + ": "
+                                        + (finding.kind().equals(Finding.FAILURE)
+                                                ? "no"
+                                                : finding.is("dependency") ? "yes" : "?")))));
         Map<String, Box> boxes = new LinkedHashMap<>();
         verdicts.keySet().forEach(call -> place(call.to(), verdicts.keySet(), boxes, new HashSet<>()));
         List<Arrow> arrows = new ArrayList<>();

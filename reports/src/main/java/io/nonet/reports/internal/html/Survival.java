@@ -120,8 +120,9 @@ public final class Survival {
                 sum.apply(JobTried::requests),
                 sum.apply(JobTried::failedRequests),
                 longest.apply(JobTried::longestSilence),
-                longest.apply(JobTried::backAfter).filter(any -> jobs.stream()
-                        .allMatch(one -> one.backAfter().isPresent())),
+                longest.apply(JobTried::backAfter)
+                        .filter(any ->
+                                jobs.stream().allMatch(one -> one.backAfter().isPresent())),
                 jobs.stream().flatMap(one -> one.leftOver().stream()).toList(),
                 advice(jobs),
                 Optional.of(new Details(
@@ -135,8 +136,9 @@ public final class Survival {
                                 .toList(),
                         all(jobs, Details::singles),
                         // The rule that the sum of the failed requests needs.
-                        conditions(Collections.max(alike, Comparator.comparing(one -> one.failedRequests()
-                                .orElse(0)))),
+                        conditions(Collections.max(
+                                alike,
+                                Comparator.comparing(one -> one.failedRequests().orElse(0)))),
                         TrialClaims.of(jobs))));
     }
 

@@ -110,8 +110,9 @@ public final class SummaryJson {
                     .addObject()
                     .put("id", difference.id())
                     .put("text", difference.text())
-                    .put("bearsOnVerdict", bearing.stream().anyMatch(noted -> noted.id()
-                            .equals(difference.id())));
+                    .put(
+                            "bearsOnVerdict",
+                            bearing.stream().anyMatch(noted -> noted.id().equals(difference.id())));
         }
     }
 

@@ -78,12 +78,11 @@ public final class ProblemWords {
         } else if (problem.severity() == Severity.DATA_AT_RISK || all.contains(Evidence.START)) {
             return problem.finding().text();
         }
-        String more =
-                switch (all.size()) {
-                    case 1 -> "";
-                    case 2 -> " (also " + all.get(1) + ")";
-                    default -> " (and " + (all.size() - 1) + " more)";
-                };
+        String more = switch (all.size()) {
+            case 1 -> "";
+            case 2 -> " (also " + all.get(1) + ")";
+            default -> " (and " + (all.size() - 1) + " more)";
+        };
         return "In " + all.get(0) + more + ": " + problem.finding().text();
     }
 

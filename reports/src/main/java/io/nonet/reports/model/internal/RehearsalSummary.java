@@ -85,9 +85,10 @@ public record RehearsalSummary(
 
     /** Why the change is not safe, with the settings behind that, or why this is not known. Empty if only the way back has a problem. */
     public Optional<String> problem() {
-        return problem(round(CHANGE)).or(() -> Optional.of(reason)
-                .filter(any ->
-                        verdict != Verdict.PASSED && problem(round(WAY_BACK)).isEmpty()));
+        return problem(round(CHANGE))
+                .or(() -> Optional.of(reason)
+                        .filter(any -> verdict != Verdict.PASSED
+                                && problem(round(WAY_BACK)).isEmpty()));
     }
 
     /** What was rehearsed and what was not, the longest outage, and whether the way back works. */

@@ -30,9 +30,12 @@ public final class TrialClaims {
     private static Optional<Claim> worst(String id, List<JobTried> tried) {
         for (String state : WORST_FIRST) {
             Map<String, String> byJob = new TreeMap<>();
-            tried.stream().flatMap(one -> one.details().stream()).forEach(details -> details.claims().stream()
-                    .filter(claim -> claim.id().equals(id) && claim.state().equals(state))
-                    .forEach(claim -> byJob.putIfAbsent(details.job(), claim.evidence())));
+            tried.stream()
+                    .flatMap(one -> one.details().stream())
+                    .forEach(details -> details.claims().stream()
+                            .filter(claim ->
+                                    claim.id().equals(id) && claim.state().equals(state))
+                            .forEach(claim -> byJob.putIfAbsent(details.job(), claim.evidence())));
             if (!byJob.isEmpty()) {
                 return Optional.of(
                         new Claim(id, state, byJob.values().stream().distinct().collect(Collectors.joining(" "))));
@@ -43,15 +46,14 @@ public final class TrialClaims {
 
     /** Returns a text such as {@code Availability: not verified.} */
     public static String sentence(Claim claim) {
-        String subject =
-                switch (claim.id()) {
-                    case Claim.ANSWERS -> "Availability";
-                    case Claim.CONNECTS -> "TCP connections";
-                    // The host's kernel keeps what a node has not synced, so no trial shows what a power cut would
-                    // leave.
-                    case Claim.KEEPS_DATA -> "Data after a restart";
-                    default -> "Work";
-                };
+        String subject = switch (claim.id()) {
+            case Claim.ANSWERS -> "Availability";
+            case Claim.CONNECTS -> "TCP connections";
+            // The host's kernel keeps what a node has not synced, so no trial shows what a power cut would
+            // leave.
+            case Claim.KEEPS_DATA -> "Data after a restart";
+            default -> "Work";
+        };
         return subject + ": " + claim.state().replace('-', ' ').replace(Claim.SHOWN, "verified") + ".";
     }
 }

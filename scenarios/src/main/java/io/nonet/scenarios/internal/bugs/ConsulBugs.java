@@ -32,11 +32,18 @@ record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
             """);
         client().run("consul config write /var/tmp/defaults.hcl");
         // The agent may ask any server.
-        premise("all servers have the entry", await("the entry", SOON), () -> assertThat(
-                        cluster.topology().consulServers())
-                .allMatch(server -> Machine.of(cluster, server)
-                        .exec(SOON, List.of("sh", "-c", "consul config read -stale -kind service-defaults -name web"))
-                        .succeeded()));
+        premise(
+                "all servers have the entry",
+                await("the entry", SOON),
+                () -> assertThat(cluster.topology().consulServers())
+                        .allMatch(server -> Machine.of(cluster, server)
+                                .exec(
+                                        SOON,
+                                        List.of(
+                                                "sh",
+                                                "-c",
+                                                "consul config read -stale -kind service-defaults -name web"))
+                                .succeeded()));
         client().write("/var/tmp/web.hcl", """
             service {
               name = "web"
@@ -45,8 +52,10 @@ record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
             }
             """);
         ExecResult result = client().attempt("consul services register /var/tmp/web.hcl");
-        premise("the agent accepts it, or cannot decode the entry", () -> assertThat(result)
-                .matches(one -> one.succeeded() || one.stderr().contains("on zero Value")));
+        premise(
+                "the agent accepts it, or cannot decode the entry",
+                () -> assertThat(result)
+                        .matches(one -> one.succeeded() || one.stderr().contains("on zero Value")));
         verify(
                 "the sidecar is registered",
                 () -> assertThat(result.exitCode()).as(result.stderr()).isZero());
@@ -70,8 +79,9 @@ record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
         premise(
                 "the agent has the check",
                 () -> assertThat(reported.path("Interval").asText()).isEqualTo("30s"));
-        verify("its time-out is 2 s", () -> assertThat(reported.path("Timeout").asText())
-                .isEqualTo("2s"));
+        verify(
+                "its time-out is 2 s",
+                () -> assertThat(reported.path("Timeout").asText()).isEqualTo("2s"));
     }
 
     @Test

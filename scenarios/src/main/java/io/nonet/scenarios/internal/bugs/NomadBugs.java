@@ -57,9 +57,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 .withVariable("seconds", "9998")
                 .parse(cluster));
         awaitDeployment(job, 1);
-        premise("four new allocations run", await("new allocations", SOON), () -> assertThat(job.runningIds())
-                .hasSize(4)
-                .doesNotContainAnyElementsOf(old));
+        premise(
+                "four new allocations run",
+                await("new allocations", SOON),
+                () -> assertThat(job.runningIds()).hasSize(4).doesNotContainAnyElementsOf(old));
         verify(
                 "they have four indexes",
                 () -> assertThat(job.running()).map(Allocation::name).doesNotHaveDuplicates());
@@ -71,9 +72,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @DisplayName("a stopped job's service stays out of Consul")
     void noGhostService() {
         RunningJob job = start("ghost", 1);
-        premise("its service is in Consul", await("a service", SOON), () -> assertThat(
-                        cluster.consul().catalog().service("ghost"))
-                .hasSize(1));
+        premise(
+                "its service is in Consul",
+                await("a service", SOON),
+                () -> assertThat(cluster.consul().catalog().service("ghost")).hasSize(1));
         String allocation = job.running().get(0).id();
         step("stop the job", () -> cluster.nomad().jobs().stop(job.id(), false));
         premise("its task has ended, and its service is gone", await("the end", SOON), () -> {
@@ -81,9 +83,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
             assertThat(cluster.consul().catalog().service("ghost")).isEmpty();
         });
         server().attempt("timeout 10 nomad alloc restart " + allocation);
-        verify("the service does not return", staysSo(), () -> assertThat(
-                        cluster.consul().catalog().service("ghost"))
-                .isEmpty());
+        verify(
+                "the service does not return",
+                staysSo(),
+                () -> assertThat(cluster.consul().catalog().service("ghost")).isEmpty());
     }
 
     @Test
@@ -99,8 +102,9 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 "the task runs, or its client has crashed",
                 await("either", SOON).pollInterval(Duration.ofMillis(500)),
                 () -> assertThat(!job.running().isEmpty() || hasPanicked.get()).isTrue());
-        verify("no client has panicked in newNetworkManager", () -> assertThat(hasPanicked.get())
-                .isFalse());
+        verify(
+                "no client has panicked in newNetworkManager",
+                () -> assertThat(hasPanicked.get()).isFalse());
     }
 
     @Test
@@ -128,18 +132,23 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         awaitDeployment(job, 0);
         Allocation old = job.running().get(0);
         server().run("nomad node drain -enable -deadline 5m -detach -yes " + old.nodeId());
-        premise("the drain has ended", await("its end", Polling.READY_AGAIN), () -> assertThat(cluster.nomad()
-                        .nodes()
-                        .current(old.nodeName())
-                        .orElseThrow()
-                        .drain())
-                .isFalse());
-        verify("its task has ended", () -> assertThat(cluster.nomad()
-                        .allocations()
-                        .read(old.id())
-                        .orElseThrow()
-                        .clientStatus())
-                .isEqualTo("complete"));
+        premise(
+                "the drain has ended",
+                await("its end", Polling.READY_AGAIN),
+                () -> assertThat(cluster.nomad()
+                                .nodes()
+                                .current(old.nodeName())
+                                .orElseThrow()
+                                .drain())
+                        .isFalse());
+        verify(
+                "its task has ended",
+                () -> assertThat(cluster.nomad()
+                                .allocations()
+                                .read(old.id())
+                                .orElseThrow()
+                                .clientStatus())
+                        .isEqualTo("complete"));
     }
 
     @Test
@@ -157,12 +166,15 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         RunningJob job = start("sticky", 1);
         String old = job.running().get(0).id();
         Supplier<String> log = () -> server().attempt("nomad alloc logs " + old).stdout();
-        premise("it has a log", await("a line", SOON).pollInterval(Duration.ofSeconds(1)), () -> assertThat(log.get())
-                .contains("version 1"));
+        premise(
+                "it has a log",
+                await("a line", SOON).pollInterval(Duration.ofSeconds(1)),
+                () -> assertThat(log.get()).contains("version 1"));
         run(file("sticky").withVariable("version", "2").parse(cluster));
-        premise("another has replaced it", await("a new allocation", SOON), () -> assertThat(job.runningIds())
-                .hasSize(1)
-                .doesNotContain(old));
+        premise(
+                "another has replaced it",
+                await("a new allocation", SOON),
+                () -> assertThat(job.runningIds()).hasSize(1).doesNotContain(old));
         verify("its log can still be read", () -> assertThat(log.get()).contains("version 1"));
     }
 
@@ -188,9 +200,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @DisplayName("distinct_hosts with the value false is no constraint")
     void falseIsFalse() {
         JobSpec job = file("same-hosts").parse(cluster);
-        verify("four allocations fit on three clients", () -> assertThat(
-                        cluster.nomad().jobs().plan(job).failedGroups().keySet())
-                .isEmpty());
+        verify(
+                "four allocations fit on three clients",
+                () -> assertThat(cluster.nomad().jobs().plan(job).failedGroups().keySet())
+                        .isEmpty());
     }
 
     @Test
@@ -203,12 +216,17 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         try (Injection cut = inject("cut " + client.name() + " off", NetworkFault.drop(isolate(client)))) {
             premise("the fault took effect", cut::awaitEffect);
             // A new leader gives each client five minutes.
-            premise("its allocation is unknown", await("a missed heartbeat", Duration.ofMinutes(6)), () -> assertThat(
-                            job.allocations())
-                    .anyMatch(one -> one.clientStatus().equals("unknown")));
-            verify("there is no other", staysSo(), () -> assertThat(job.allocations())
-                    .map(Allocation::nodeName)
-                    .hasSize(1));
+            premise(
+                    "its allocation is unknown",
+                    await("a missed heartbeat", Duration.ofMinutes(6)),
+                    () -> assertThat(job.allocations())
+                            .anyMatch(one -> one.clientStatus().equals("unknown")));
+            verify(
+                    "there is no other",
+                    staysSo(),
+                    () -> assertThat(job.allocations())
+                            .map(Allocation::nodeName)
+                            .hasSize(1));
         }
     }
 
@@ -218,12 +236,15 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @DisplayName("a task that runs out of memory is reported so")
     void outOfMemoryIsReported() {
         RunningJob job = run(file("hungry").parse(cluster));
-        premise("the kernel has killed its task", await("a kill", Polling.READY_AGAIN), () -> assertThat(
-                        Task.of(job, "hungry").lastDetails("Terminated"))
-                .containsEntry("signal", "9"));
-        verify("Nomad says that it ran out of memory", () -> assertThat(
-                        Task.of(job, "hungry").lastDetails("Terminated"))
-                .containsEntry("oom_killed", "true"));
+        premise(
+                "the kernel has killed its task",
+                await("a kill", Polling.READY_AGAIN),
+                () -> assertThat(Task.of(job, "hungry").lastDetails("Terminated"))
+                        .containsEntry("signal", "9"));
+        verify(
+                "Nomad says that it ran out of memory",
+                () -> assertThat(Task.of(job, "hungry").lastDetails("Terminated"))
+                        .containsEntry("oom_killed", "true"));
     }
 
     @Test
@@ -237,8 +258,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         rotation.renew(List.of(client), Optional.of(lifetime), CertificateRotation.Nomad.RESTART);
         Instant expiry = cluster.timeline().instant().plus(lifetime);
         rotation.renew(List.of(client), Optional.empty(), CertificateRotation.Nomad.RELOAD);
-        step("wait until the old certificate has expired", () -> await("its expiry", lifetime.plus(SOON))
-                .until(() -> cluster.timeline().instant().isAfter(expiry)));
+        step(
+                "wait until the old certificate has expired",
+                () -> await("its expiry", lifetime.plus(SOON))
+                        .until(() -> cluster.timeline().instant().isAfter(expiry)));
         // That ends the connection which Nomad has open.
         AgentSystem.consul(cluster).restart(client);
         run(file("ghost").parse(cluster));
@@ -252,8 +275,9 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 () -> assertThat(isRefused.get()
                                 || !cluster.consul().catalog().service("ghost").isEmpty())
                         .isTrue());
-        verify("Consul accepts Nomad's certificate", () -> assertThat(isRefused.get())
-                .isFalse());
+        verify(
+                "Consul accepts Nomad's certificate",
+                () -> assertThat(isRefused.get()).isFalse());
     }
 
     @Test
@@ -274,13 +298,17 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         Machine client = Machine.of(cluster, allocation.nodeName());
         String url = "http://" + client.address() + ":"
                 + cluster.nomad().allocations().ports(allocation.id()).get("http") + "/health?full=1";
-        premise("the service answers", await("an answer", SOON), () -> assertThat(
-                        client.exec(SOON, List.of("curl", "-fs", url)).stdout())
-                .isEqualTo("ok"));
-        verify("its check passes", await("a passing check", LONG_ENOUGH), () -> assertThat(
-                        cluster.nomad().allocations().checks(allocation.id()))
-                .singleElement()
-                .matches(check -> check.status().equals("success"), "passes"));
+        premise(
+                "the service answers",
+                await("an answer", SOON),
+                () -> assertThat(client.exec(SOON, List.of("curl", "-fs", url)).stdout())
+                        .isEqualTo("ok"));
+        verify(
+                "its check passes",
+                await("a passing check", LONG_ENOUGH),
+                () -> assertThat(cluster.nomad().allocations().checks(allocation.id()))
+                        .singleElement()
+                        .matches(check -> check.status().equals("success"), "passes"));
     }
 
     private RunningJob start(String name, int count) {
@@ -289,15 +317,18 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
 
     private RunningJob start(JobFile file, int count) {
         RunningJob job = run(file.parse(cluster));
-        premise("it runs", await("running tasks", WorkloadSteps.GET_HEALTHY), () -> assertThat(job.running())
-                .hasSize(count));
+        premise(
+                "it runs",
+                await("running tasks", WorkloadSteps.GET_HEALTHY),
+                () -> assertThat(job.running()).hasSize(count));
         return job;
     }
 
     private void awaitDeployment(RunningJob job, long version) {
-        premise("its deployment has succeeded", await("a deployment", WorkloadSteps.GET_HEALTHY), () -> assertThat(
-                        job.deployment())
-                .hasValueSatisfying(deployment -> {
+        premise(
+                "its deployment has succeeded",
+                await("a deployment", WorkloadSteps.GET_HEALTHY),
+                () -> assertThat(job.deployment()).hasValueSatisfying(deployment -> {
                     assertThat(deployment.jobVersion()).isEqualTo(version);
                     assertThat(deployment.status()).isEqualTo("successful");
                 }));

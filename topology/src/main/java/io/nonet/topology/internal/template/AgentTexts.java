@@ -248,9 +248,10 @@ public final class AgentTexts {
         Map<String, Set<JsonNode>> ofGroups = new HashMap<>();
         for (String above : Folder.above(own)) {
             folder.below(above, "([^/]*/){0,2}(group|host)_vars/.*")
-                    .forEach(other -> folder.yaml(other).properties().forEach(entry -> ofGroups.computeIfAbsent(
-                                    entry.getKey(), any -> new HashSet<>())
-                            .add(entry.getValue())));
+                    .forEach(other -> folder.yaml(other)
+                            .properties()
+                            .forEach(entry -> ofGroups.computeIfAbsent(entry.getKey(), any -> new HashSet<>())
+                                    .add(entry.getValue())));
             folder.below(above, "(values|vars|variables)\\.(ya?ml|json)")
                     .forEach(other -> layers.add(folder.yaml(other)));
             folder.below(above, "[^/]*\\.env")

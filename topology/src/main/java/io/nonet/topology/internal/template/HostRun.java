@@ -253,9 +253,11 @@ final class HostRun {
             return Optional.empty();
         }
         Role role = found.get();
-        play.roles.meta(role.folder()).ifPresent(meta -> play.roles
-                .dependencies(role.folder())
-                .forEach(call -> listedRole(call, outer.inRole(role).in(meta))));
+        play.roles
+                .meta(role.folder())
+                .ifPresent(meta -> play.roles
+                        .dependencies(role.folder())
+                        .forEach(call -> listedRole(call, outer.inRole(role).in(meta))));
         return found;
     }
 
@@ -331,18 +333,15 @@ final class HostRun {
         }
         JsonNode all = HostVariables.filled(loop.get().getValue(), scope(place));
         Stream<JsonNode> written = oneOrMany(all).stream();
-        Stream<JsonNode> items =
-                switch (loop.get().getKey()) {
-                    case "loop", "with_list" -> written;
-                    case "with_items" ->
-                        written.flatMap(item -> item.isArray() ? oneOrMany(item).stream() : Stream.of(item));
-                    case "with_dict" ->
-                        oneOrMany(new JinjaFunctions(all, List.of(), Map.of(), scope(place)).filter("dict2items"))
-                                .stream();
-                    case "with_fileglob" -> written.flatMap(glob -> near(place).matching(glob));
-                    case "with_first_found" -> near(place).firstFound(all, task).stream();
-                    default -> Stream.of(Values.unknown());
-                };
+        Stream<JsonNode> items = switch (loop.get().getKey()) {
+            case "loop", "with_list" -> written;
+            case "with_items" -> written.flatMap(item -> item.isArray() ? oneOrMany(item).stream() : Stream.of(item));
+            case "with_dict" ->
+                oneOrMany(new JinjaFunctions(all, List.of(), Map.of(), scope(place)).filter("dict2items")).stream();
+            case "with_fileglob" -> written.flatMap(glob -> near(place).matching(glob));
+            case "with_first_found" -> near(place).firstFound(all, task).stream();
+            default -> Stream.of(Values.unknown());
+        };
         JsonNode control = task.entry().path("loop_control");
         List<TaskPlace> rounds = new ArrayList<>();
         items.forEach(item -> {
@@ -401,8 +400,12 @@ final class HostRun {
                         .filter(name -> results.contains(name.replaceFirst("\\..*", "")))
                         .collect(Collectors.toSet());
                 files.apply(new HostFiles.Step(
-                        task, place.file(), scope(place), conditions, ofResults, (name, part) -> near(place)
-                                .find(name, part)));
+                        task,
+                        place.file(),
+                        scope(place),
+                        conditions,
+                        ofResults,
+                        (name, part) -> near(place).find(name, part)));
             }
         }
     }

@@ -59,8 +59,9 @@ final class Inventory {
     static Inventory read(Folder folder, List<String> files) {
         Inventory inventory = new Inventory(false);
         for (String file : files) {
-            if (folder.text(file).lines().anyMatch(line -> SECTION.matcher(line.strip())
-                    .matches())) {
+            if (folder.text(file)
+                    .lines()
+                    .anyMatch(line -> SECTION.matcher(line.strip()).matches())) {
                 inventory.readIni(folder.text(file));
             } else {
                 folder.yaml(file).properties().forEach(group -> inventory.readYaml(group.getKey(), group.getValue()));
@@ -143,8 +144,9 @@ final class Inventory {
         if (content.path("vars") instanceof ObjectNode own) {
             variables(groupVariables, group).setAll(own);
         }
-        content.path("hosts").properties().forEach(entry -> add(entry.getKey(), group)
-                .forEach(host -> {
+        content.path("hosts")
+                .properties()
+                .forEach(entry -> add(entry.getKey(), group).forEach(host -> {
                     if (entry.getValue() instanceof ObjectNode own) {
                         variables(hostVariables, host).setAll(own);
                     }

@@ -238,9 +238,9 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     }
 
     private static JsonNode pairs(Stream<Map.Entry<String, JsonNode>> entries) {
-        return new Values.Sequence(
-                entries.<JsonNode>map(entry -> new Values.Sequence(List.of(text(entry.getKey()), entry.getValue())))
-                        .toList());
+        return new Values.Sequence(entries.<JsonNode>map(
+                        entry -> new Values.Sequence(List.of(text(entry.getKey()), entry.getValue())))
+                .toList());
     }
 
     JsonNode test(String name) {

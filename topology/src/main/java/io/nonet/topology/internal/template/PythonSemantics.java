@@ -136,15 +136,14 @@ final class PythonSemantics {
         double one = left.asDouble();
         double other = right.asDouble();
         boolean areWhole = left.isIntegralNumber() && right.isIntegralNumber();
-        double result =
-                switch (sign) {
-                    case "+" -> one + other;
-                    case "-" -> one - other;
-                    case "*" -> one * other;
-                    case "/" -> one / other;
-                    case "//" -> areWhole ? Math.floor(one / other) : Double.NaN;
-                    default -> areWhole ? one - other * Math.floor(one / other) : Double.NaN;
-                };
+        double result = switch (sign) {
+            case "+" -> one + other;
+            case "-" -> one - other;
+            case "*" -> one * other;
+            case "/" -> one / other;
+            case "//" -> areWhole ? Math.floor(one / other) : Double.NaN;
+            default -> areWhole ? one - other * Math.floor(one / other) : Double.NaN;
+        };
         // Beyond this a double has no longer all digits.
         if (!DoubleStream.of(one, other, result).allMatch(number -> Math.abs(number) < 1e15)) {
             return unknown();

@@ -62,8 +62,10 @@ final class TerraformCalls {
             List<Scope.Source> outers = depth < DEEPEST && sources.size() < MOST_CALLERS
                     ? sources(caller.module(), depth + 1)
                     : List.of((name, scope) -> Optional.of(Values.unknown()));
-            outers.forEach(outer -> sources.add(source(module, (name, scope) -> Optional.ofNullable(arguments.get(name))
-                    .map(code -> compute(code, scope.reading(outer))))));
+            outers.forEach(outer -> sources.add(source(
+                    module,
+                    (name, scope) -> Optional.ofNullable(arguments.get(name))
+                            .map(code -> compute(code, scope.reading(outer))))));
         }
         return sources.isEmpty() ? List.of(source(module, ofRoot(module))) : sources;
     }

@@ -34,8 +34,9 @@ public final class TerraformModules {
                 .forEach(file -> modules.computeIfAbsent(Folder.of(file), own -> TerraformModule.read(folder, own)));
         for (TerraformModule module : modules.values()) {
             for (String block : module.blocksOf("module").toList()) {
-                module.sourceOf(block).ifPresent(source -> callers.computeIfAbsent(source, any -> new ArrayList<>())
-                        .add(new Caller(module, block)));
+                module.sourceOf(block)
+                        .ifPresent(source -> callers.computeIfAbsent(source, any -> new ArrayList<>())
+                                .add(new Caller(module, block)));
             }
         }
         modules.values().forEach(module -> uses.addAll(TemplateUse.in(module, rootsOf(module.folder()))));

@@ -75,13 +75,15 @@ class LayoutConfigTest {
 
     private static Set<String> tokensOn(String node) {
         Set<String> found = new HashSet<>();
-        files(WITH_ACL, node).all("").forEach((path, text) -> Pattern.compile("secret-of-([\\w-]+)")
-                .matcher(text.content())
-                .results()
-                .forEach(token -> {
-                    assertThat(text.mode()).as(path).isEqualTo(0600);
-                    found.add(token.group(1));
-                }));
+        files(WITH_ACL, node)
+                .all("")
+                .forEach((path, text) -> Pattern.compile("secret-of-([\\w-]+)")
+                        .matcher(text.content())
+                        .results()
+                        .forEach(token -> {
+                            assertThat(text.mode()).as(path).isEqualTo(0600);
+                            found.add(token.group(1));
+                        }));
         return found;
     }
 

@@ -125,9 +125,10 @@ class MachineFilesTest {
 
     @Test
     void toStringOmitsTheContent() {
-        assertThat(render("nomad-client-0")).allSatisfy(file -> assertThat(file.toString())
-                .contains(file.path())
-                .doesNotContain(file.content().substring(0, 10)));
+        assertThat(render("nomad-client-0"))
+                .allSatisfy(file -> assertThat(file.toString())
+                        .contains(file.path())
+                        .doesNotContain(file.content().substring(0, 10)));
         assertThat(new MachineFile("/x", "secret", 0600))
                 .hasToString("MachineFile[path=/x, content=(6 characters), mode=0600]");
     }
@@ -200,8 +201,9 @@ class MachineFilesTest {
         assertThat(changed)
                 .extracting(MachineFile::path)
                 .containsExactly("/etc/nonet/machine.env", "/etc/consul.d/consul.json");
-        assertThat(changed).allSatisfy(file -> assertThat(file.mode())
-                .isEqualTo(after.get(file.path()).mode()));
+        assertThat(changed)
+                .allSatisfy(file ->
+                        assertThat(file.mode()).isEqualTo(after.get(file.path()).mode()));
         assertThat(changed.get(0).content())
                 .isEqualTo(after.get("/etc/nonet/machine.env").content());
         assertThat(TestingNodes.json(changed.get(1).content()))

@@ -38,8 +38,10 @@ class TemplateTest {
             """);
 
     private static List<Line> fill(String text, Language language) {
-        Scope scope = new Scope(Map.of(), (name, inner) -> Optional.ofNullable(VALUES.get(name))
-                .map(value -> HostVariables.filled(value, inner)));
+        Scope scope = new Scope(
+                Map.of(),
+                (name, inner) ->
+                        Optional.ofNullable(VALUES.get(name)).map(value -> HostVariables.filled(value, inner)));
         return Template.fill(Line.of(text), language, scope);
     }
 
@@ -147,9 +149,11 @@ class TemplateTest {
         int clusters = 0;
         for (int round = 0; round < 1000; round++) {
             Map<String, String> files = names.stream()
-                    .collect(Collectors.toMap(name -> name, name -> random.ints(random.nextInt(12), 0, pieces.size())
-                            .mapToObj(pieces::get)
-                            .collect(Collectors.joining())));
+                    .collect(Collectors.toMap(
+                            name -> name,
+                            name -> random.ints(random.nextInt(12), 0, pieces.size())
+                                    .mapToObj(pieces::get)
+                                    .collect(Collectors.joining())));
             try {
                 clusters +=
                         TopologyParts.of(Topology.builder().like("ours", files).build())

@@ -72,15 +72,16 @@ public final class DataAdvice {
     /** Returns a copy with a fixed host name for each task that has named a lost file after its own. On a volume it would not find that again. */
     public DataAdvice withHostNames(DataLoss loss, DiskRecord disks) {
         for (DiskRecord.Change change : disks.changes()) {
-            change.before().forEach(disk -> disk.hostNames().forEach((task, name) -> {
-                // Docker's default is the beginning of the container's id.
-                if (name.matches("\\p{XDigit}{12}")
-                        && loss.files(Fate.LEFT_BEHIND).stream()
-                                .anyMatch(file ->
-                                        file.task().equals(task) && file.path().contains(name))) {
-                    hostName(task);
-                }
-            }));
+            change.before()
+                    .forEach(disk -> disk.hostNames().forEach((task, name) -> {
+                        // Docker's default is the beginning of the container's id.
+                        if (name.matches("\\p{XDigit}{12}")
+                                && loss.files(Fate.LEFT_BEHIND).stream()
+                                        .anyMatch(file -> file.task().equals(task)
+                                                && file.path().contains(name))) {
+                            hostName(task);
+                        }
+                    }));
         }
         return this;
     }

@@ -148,8 +148,10 @@ public final class ReleaseAdvice {
     }
 
     private void toHideCanaries(Seen seen) {
-        seen.probes().stream().filter(any -> seen.failedAtCanary()).forEach(probe -> probe.through()
-                .ifPresent(balancer -> advice.add(ServiceAdvice.canaryTags(group, probe, balancer))));
+        seen.probes().stream()
+                .filter(any -> seen.failedAtCanary())
+                .forEach(probe -> probe.through()
+                        .ifPresent(balancer -> advice.add(ServiceAdvice.canaryTags(group, probe, balancer))));
     }
 
     private void inUpdate(AdviceKind kind, String why, String lines) {

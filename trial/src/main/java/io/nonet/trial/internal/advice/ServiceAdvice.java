@@ -124,18 +124,17 @@ public final class ServiceAdvice {
     /** The block that such advice changes, if the file has one; else the group. */
     private static Origin blockOf(Group group, AdviceKind kind) {
         GroupBlock own = group.block();
-        Origin block =
-                switch (kind.stanza()) {
-                    case "update" -> own.update().isGiven() ? own.update().origin() : own.origin();
-                    case "reschedule" -> own.reschedule().origin();
-                    case "ephemeral_disk" -> own.disk().origin();
-                    case "spread" ->
-                        own.placement().spreads().stream()
-                                .map(Spread::origin)
-                                .findFirst()
-                                .orElse(own.origin());
-                    default -> own.origin();
-                };
+        Origin block = switch (kind.stanza()) {
+            case "update" -> own.update().isGiven() ? own.update().origin() : own.origin();
+            case "reschedule" -> own.reschedule().origin();
+            case "ephemeral_disk" -> own.disk().origin();
+            case "spread" ->
+                own.placement().spreads().stream()
+                        .map(Spread::origin)
+                        .findFirst()
+                        .orElse(own.origin());
+            default -> own.origin();
+        };
         return block.isIn(own.origin()) && block.line() > 0 ? block : own.origin();
     }
 

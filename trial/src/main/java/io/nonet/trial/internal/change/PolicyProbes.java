@@ -64,9 +64,11 @@ final class PolicyProbes {
 
     private void askNomad(String policy, Map<String, String> answers) {
         HttpApi operator = cluster.nomad().api();
-        String token = token("nomad " + policy, () -> operator.post("/v1/acl/token")
-                .json(Map.of("Name", "nonet-rehearsal", "Type", "client", "Policies", List.of(policy)))
-                .send());
+        String token = token(
+                "nomad " + policy,
+                () -> operator.post("/v1/acl/token")
+                        .json(Map.of("Name", "nonet-rehearsal", "Type", "client", "Policies", List.of(policy)))
+                        .send());
         HttpApi holder = cluster.nomad().withToken(token).api();
         String subject = "Nomad's ACL policy " + policy + ": GET ";
         OF_CLUSTER.forEach(path -> answers.put(
@@ -120,9 +122,11 @@ final class PolicyProbes {
     private void askConsul(JsonNode policy, Map<String, String> answers) {
         HttpApi operator = cluster.consul().api();
         String id = policy.path("ID").asText();
-        String token = token("consul " + id, () -> operator.put("/v1/acl/token")
-                .json(Map.of("Description", "nonet-rehearsal", "Policies", List.of(Map.of("ID", id))))
-                .send());
+        String token = token(
+                "consul " + id,
+                () -> operator.put("/v1/acl/token")
+                        .json(Map.of("Description", "nonet-rehearsal", "Policies", List.of(Map.of("ID", id))))
+                        .send());
         String rules = operator.get("/v1/acl/policy/{id}", id)
                 .send()
                 .json()

@@ -135,9 +135,10 @@ public final class AdviceFilter {
     private static Advice largest(Advice advice, List<JobTried> ofJob) {
         return all(ofJob)
                 .filter(other -> differOnlyInValues(advice, other))
-                .reduce(advice, BinaryOperator.maxBy(Comparator.comparingLong(one -> one.edit()
-                        .flatMap(Edit::value)
-                        .orElse(0L))));
+                .reduce(
+                        advice,
+                        BinaryOperator.maxBy(Comparator.comparingLong(
+                                one -> one.edit().flatMap(Edit::value).orElse(0L))));
     }
 
     /** Whether the two differ at most in their numbers, so that one would overwrite the other. */

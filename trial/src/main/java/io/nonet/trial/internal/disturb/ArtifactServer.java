@@ -24,13 +24,12 @@ record ArtifactServer(String host, int port) {
             return Optional.empty();
         }
         String scheme = requireNonNullElse(parts.group("scheme"), parts.group("user") == null ? "https" : "ssh");
-        int usual =
-                switch (scheme) {
-                    case "http" -> 80;
-                    case "ssh" -> 22;
-                    case "git" -> 9418;
-                    default -> 443;
-                };
+        int usual = switch (scheme) {
+            case "http" -> 80;
+            case "ssh" -> 22;
+            case "git" -> 9418;
+            default -> 443;
+        };
         int port = parts.group("port") == null ? usual : Integer.parseInt(parts.group("port"));
         String host = parts.group("host");
         return Optional.of(new ArtifactServer(host.startsWith("$") ? "" : host, port))

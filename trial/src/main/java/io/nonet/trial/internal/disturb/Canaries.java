@@ -64,8 +64,10 @@ final class Canaries {
 
     private Stream<String> addresses(String allocation) {
         var allocations = job.running.nomad().allocations();
-        return allocations.read(allocation).stream().flatMap(found -> allocations.ports(allocation).values().stream()
-                .map(port -> Machine.of(context.cluster, found.nodeName()).address() + ":" + port));
+        return allocations.read(allocation).stream()
+                .flatMap(found -> allocations.ports(allocation).values().stream()
+                        .map(port ->
+                                Machine.of(context.cluster, found.nodeName()).address() + ":" + port));
     }
 
     private void note(Group group, int canaries, List<ServiceProbe> probes, long requests) {

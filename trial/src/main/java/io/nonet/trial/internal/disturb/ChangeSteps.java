@@ -140,9 +140,10 @@ final class ChangeSteps {
                 rehearsal.agents.createTokens(system);
             }
             return (areServersMixed ? readiness.problemsOfServers(system) : readiness.problems())
-                    .stream().filter(one -> !isOfRemovedDriver(one)).findFirst().filter(any -> lostState
-                            .get()
-                            .isEmpty());
+                    .stream()
+                            .filter(one -> !isOfRemovedDriver(one))
+                            .findFirst()
+                            .filter(any -> lostState.get().isEmpty());
         });
         if (node.is(agent.servers())) {
             rehearsal.agents.createTokens(system);

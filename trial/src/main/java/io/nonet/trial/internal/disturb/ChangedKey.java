@@ -124,8 +124,9 @@ final class ChangedKey implements DisturbanceAction {
 
     /** The templates that make the same call, which a computed path may give another key in each instance. */
     private static Stream<LiveTemplate> users(ChangedValues values, TemplateCall call, Predicate<TemplateCall> which) {
-        return values.templates.stream().filter(one -> one.block().callsOf(call.source()).stream()
-                .anyMatch(other -> other.path().equals(call.path()) && which.test(other)));
+        return values.templates.stream()
+                .filter(one -> one.block().callsOf(call.source()).stream()
+                        .anyMatch(other -> other.path().equals(call.path()) && which.test(other)));
     }
 
     private static void changeKey(ChangedValues values, KeyValues keys, TemplateCall call) {

@@ -120,9 +120,10 @@ final class ChangedValues {
         context.waits.until(
                 "the tasks that restart have ended",
                 Waits.RECOVERY.plus(context.jobs.killTimeout()),
-                Waits.that(() -> reached.stream().noneMatch(one -> one.task().reload().events().stream()
-                        .reduce("", (earlier, later) -> later)
-                        .matches("Restart Signaled|Waiting for shutdown delay"))));
+                Waits.that(() -> reached.stream()
+                        .noneMatch(one -> one.task().reload().events().stream()
+                                .reduce("", (earlier, later) -> later)
+                                .matches("Restart Signaled|Waiting for shutdown delay"))));
         context.faults.hold();
         groups.stream()
                 .filter(group -> reached.stream().noneMatch(one -> one.group().equals(group)))

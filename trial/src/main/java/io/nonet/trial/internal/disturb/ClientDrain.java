@@ -68,10 +68,13 @@ final class ClientDrain {
         context.faults
                 .operator()
                 .drain(context.jobs.areBatchJobs() ? DrainSpec.forced() : DrainSpec.withoutDeadline(), client.name());
-        context.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
-                .filter(node ->
-                        node.lastDrain() != null && node.schedulingEligibility().equals("ineligible"))
-                .isPresent()));
+        context.waits.forCluster(
+                "Nomad drains " + client.name(),
+                Polling.SOON,
+                Waits.that(() -> nodes.read(id)
+                        .filter(node -> node.lastDrain() != null
+                                && node.schedulingEligibility().equals("ineligible"))
+                        .isPresent()));
         context.notes.tookEffect(
                 client.name() + " was drained while it ran " + Phrases.count(there.size(), "allocation"));
     }

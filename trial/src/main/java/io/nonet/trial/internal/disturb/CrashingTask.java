@@ -116,8 +116,10 @@ final class CrashingTask implements DisturbanceAction {
                 .filter(EventType.RESTART_DECISION::matches)
                 .findFirst();
         context.story.step("kill " + task.description(), task::kill);
-        context.waits.forCluster("Nomad has decided on a restart", Polling.SOON, Waits.that(() -> decision.get()
-                .isPresent()));
+        context.waits.forCluster(
+                "Nomad has decided on a restart",
+                Polling.SOON,
+                Waits.that(() -> decision.get().isPresent()));
         return decision.get()
                 .filter(event -> EventType.NOT_RESTARTING.matches(event) || EventType.ATTEMPTS_USED_UP.matches(event))
                 .isPresent();

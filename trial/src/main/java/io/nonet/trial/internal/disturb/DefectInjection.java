@@ -51,14 +51,13 @@ final class DefectInjection {
     /** Looks at a new instance, and kills its main task if that is due. */
     void look(AllocationHealth health) {
         Allocation allocation = health.allocation();
-        boolean shows =
-                switch (defect) {
-                    // The first task that fails keeps the others from trying.
-                    case NEVER_STARTS ->
-                        group.lastingTasks().stream().anyMatch(task -> has(allocation, task, EventType.DRIVER_FAILURE));
-                    case NEVER_PASSES -> has(allocation, mainTask(), EventType.STARTED);
-                    case DIES -> killIfDue(group.withTasks(health)) && has(allocation, mainTask(), EventType.EXIT);
-                };
+        boolean shows = switch (defect) {
+            // The first task that fails keeps the others from trying.
+            case NEVER_STARTS ->
+                group.lastingTasks().stream().anyMatch(task -> has(allocation, task, EventType.DRIVER_FAILURE));
+            case NEVER_PASSES -> has(allocation, mainTask(), EventType.STARTED);
+            case DIES -> killIfDue(group.withTasks(health)) && has(allocation, mainTask(), EventType.EXIT);
+        };
         if (shows && shown.add(allocation.id()) && shown.size() == 1) {
             context.notes.tookEffect(Phrases.name(allocation) + " had " + defect.version());
         }

@@ -152,8 +152,9 @@ public final class FaultSteps {
     /** Waits until the cluster has healed by itself. If it does not, the jobs are measured on it as it is. */
     void awaitCluster() {
         unhealed = story.await(
-                "wait until the cluster is ready", setup.jobs().timers.recovery(), () -> Readiness.of(cluster)
-                        .awaitUnaided());
+                "wait until the cluster is ready",
+                setup.jobs().timers.recovery(),
+                () -> Readiness.of(cluster).awaitUnaided());
         if (!unhealed.isEmpty()) {
             Notes.incident(cluster.timeline(), notHealed());
             afterwards(() -> {

@@ -118,8 +118,11 @@ final class HungTask implements DisturbanceAction {
                     .map(check -> check.timeToCritical().plus(check.cycle()))
                     .reduce(context.limits.oneLostRequest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
             boolean wasNoticed = context.waits
-                    .until("a check notices the hang", toNotice, Waits.that(() -> job.running.healthy().stream()
-                            .noneMatch(one -> one.id().equals(instance.id()))))
+                    .until(
+                            "a check notices the hang",
+                            toNotice,
+                            Waits.that(() -> job.running.healthy().stream()
+                                    .noneMatch(one -> one.id().equals(instance.id()))))
                     .isEmpty();
             Duration toStop = names.stream()
                     .map(group::killTimeout)

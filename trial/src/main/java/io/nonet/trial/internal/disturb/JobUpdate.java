@@ -135,11 +135,13 @@ final class JobUpdate {
     /** Words once an instance of this version has failed, or will not get healthy. */
     Optional<String> whyNeverHealthy(StartBlockerWatch blockerWatch) {
         List<AllocationHealth> health = job.running.health();
-        return blockerWatch.whyHopeless(health).or(() -> health.stream()
-                .map(AllocationHealth::allocation)
-                .filter(one -> runs(one) && one.desiredStatus().equals("run") && one.isEnded())
-                .map(one -> Phrases.name(one) + " has failed")
-                .findFirst());
+        return blockerWatch
+                .whyHopeless(health)
+                .or(() -> health.stream()
+                        .map(AllocationHealth::allocation)
+                        .filter(one -> runs(one) && one.desiredStatus().equals("run") && one.isEnded())
+                        .map(one -> Phrases.name(one) + " has failed")
+                        .findFirst());
     }
 
     /** Words if all instances are at rest, and Nomad cannot place the next one. */

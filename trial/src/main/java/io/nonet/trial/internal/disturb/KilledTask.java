@@ -74,9 +74,10 @@ final class KilledTask implements DisturbanceAction {
         leader.ifPresent(own -> context.victims.hits(group, own, victim.allocation()));
         Optional<TaskState.Event> before = victim.reload().lastExit();
         context.story.step("kill " + victim.description(), victim::kill);
-        context.waits.forCluster("the task has ended", Polling.SOON, Waits.that(() -> !victim.reload()
-                .lastExit()
-                .equals(before)));
+        context.waits.forCluster(
+                "the task has ended",
+                Polling.SOON,
+                Waits.that(() -> !victim.reload().lastExit().equals(before)));
         context.victims.hits(group);
         context.notes.tookEffect(victim.description() + " got SIGKILL and ended");
         return true;

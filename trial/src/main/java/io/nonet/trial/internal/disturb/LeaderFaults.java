@@ -85,8 +85,9 @@ final class LeaderFaults {
 
     private static NodeSpec agreedLeader(RoundContext context, AgentSystem system) {
         Duration limit = context.jobs.timers.recovery();
-        return context.story.await("wait until all servers name one leader", limit, () -> Polling.await(
-                        "a leader that all servers agree on", limit)
-                .until(system::leader, any -> true));
+        return context.story.await(
+                "wait until all servers name one leader",
+                limit,
+                () -> Polling.await("a leader that all servers agree on", limit).until(system::leader, any -> true));
     }
 }

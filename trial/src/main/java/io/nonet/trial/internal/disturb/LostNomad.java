@@ -86,8 +86,10 @@ final class LostNomad implements DisturbanceAction {
                         .toList(),
                 "Nomad was killed on all servers",
                 // Without servers only the processes tell what has become of the tasks.
-                () -> context.waits.until("the tasks have given Nomad up", limit, Waits.that(() -> running.stream()
-                        .noneMatch(one -> Processes.run(context.cluster, one)))));
+                () -> context.waits.until(
+                        "the tasks have given Nomad up",
+                        limit,
+                        Waits.that(() -> running.stream().noneMatch(one -> Processes.run(context.cluster, one)))));
 
         List<Allocation> ended = running.stream()
                 .filter(one -> !Processes.run(context.cluster, one))
@@ -95,8 +97,9 @@ final class LostNomad implements DisturbanceAction {
         context.waits.until(
                 "Nomad knows which tasks have ended",
                 context.jobs.timers.recovery(),
-                Waits.that(() -> context.jobs.running().stream().noneMatch(one -> ended.stream()
-                        .anyMatch(old -> old.id().equals(one.id())))));
+                Waits.that(() -> context.jobs.running().stream()
+                        .noneMatch(
+                                one -> ended.stream().anyMatch(old -> old.id().equals(one.id())))));
         LongOutage.note(context, templates, "Nomad", ShortTimers.OF_NOMAD);
         for (Group group : groups) {
             if (group.stopsAfterDisconnect().plus(toNotice).compareTo(limit) > 0) {

@@ -98,11 +98,15 @@ public final class RecoveryWait {
         Duration limit = jobs.groups().stream()
                 .map(group -> group.stopsAfterDisconnect().plusSeconds(group.count()))
                 .reduce(limits.extend(Waits.RECOVERY).plus(jobs.workTime()), Duration::plus);
-        boolean late = waits.until("the jobs run without " + away.name(), limit, () -> moving.stream()
-                        .flatMap(job -> missing.apply(job).stream())
-                        .findFirst()
-                        // Others may need that group, and so cannot get healthy before the client is back.
-                        .filter(any -> moving.stream().noneMatch(job -> isAnyDown(job, excused.apply(job), elsewhere))))
+        boolean late = waits.until(
+                        "the jobs run without " + away.name(),
+                        limit,
+                        () -> moving.stream()
+                                .flatMap(job -> missing.apply(job).stream())
+                                .findFirst()
+                                // Others may need that group, and so cannot get healthy before the client is back.
+                                .filter(any -> moving.stream()
+                                        .noneMatch(job -> isAnyDown(job, excused.apply(job), elsewhere))))
                 .isPresent();
         for (TrialJob job : moving) {
             Map<Group, String> unplaced = job.unplaced();

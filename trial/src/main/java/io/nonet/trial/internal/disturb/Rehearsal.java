@@ -121,8 +121,9 @@ public final class Rehearsal implements AutoCloseable {
                             + String.join("\n", e.problems()));
         }
         change.snapshot()
-                .ifPresent(folder -> story.step("restore the snapshot", () -> Operator.on(cluster)
-                        .restoreSnapshot(Snapshots.ForeignJobs.STOPPED, folder)));
+                .ifPresent(folder -> story.step(
+                        "restore the snapshot",
+                        () -> Operator.on(cluster).restoreSnapshot(Snapshots.ForeignJobs.STOPPED, folder)));
     }
 
     /** Call it before the jobs start. */

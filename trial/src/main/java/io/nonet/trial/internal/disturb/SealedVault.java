@@ -37,9 +37,12 @@ final class SealedVault {
                             .map(context.jobs::of)
                             .distinct()
                             .toList();
-                    context.waits.until("new instances need their tokens", Waits.RECOVERY, Waits.that(() -> hit.stream()
-                            .allMatch(job -> withoutToken(job, old).isPresent()
-                                    || !job.unplaced().isEmpty())));
+                    context.waits.until(
+                            "new instances need their tokens",
+                            Waits.RECOVERY,
+                            Waits.that(() -> hit.stream()
+                                    .allMatch(job -> withoutToken(job, old).isPresent()
+                                            || !job.unplaced().isEmpty())));
                     context.waits.hold(
                             "Vault was sealed for " + AFTER_THE_FIRST.toSeconds() + " s more", AFTER_THE_FIRST);
                     for (TrialJob job : hit) {

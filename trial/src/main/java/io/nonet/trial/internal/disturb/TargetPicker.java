@@ -155,8 +155,9 @@ public final class TargetPicker {
                         .anyMatch(one -> group.has(one) && one.id().equals(leader.allocation())))
                 .ifPresent(leader -> leaders.put(group, leader)));
         // A leader that is not known, or whose client may have to stay, is not aimed at.
-        leaders.entrySet().removeIf(own -> running.stream()
-                .anyMatch(one -> own.getKey().has(one) && runsNeededVault(one.nodeName())));
+        leaders.entrySet()
+                .removeIf(own ->
+                        running.stream().anyMatch(one -> own.getKey().has(one) && runsNeededVault(one.nodeName())));
         groups.stream().filter(group -> !leaders.containsKey(group)).forEach(membersLeft::remove);
         List<Allocation> next = new ArrayList<>();
         leaders.forEach((group, leader) -> running.stream()

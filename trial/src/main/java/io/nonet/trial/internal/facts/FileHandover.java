@@ -52,9 +52,10 @@ final class FileHandover {
     /** One for each file that matters, or that a user may miss. */
     List<Outcome> outcomes() {
         List<Outcome> outcomes = new ArrayList<>();
-        old.files().forEach((key, file) -> fate(key, file)
-                .ifPresent(fate ->
-                        outcomes.add(new Outcome(file, fate, old.allocation().nodeName()))));
+        old.files()
+                .forEach((key, file) -> fate(key, file)
+                        .ifPresent(fate -> outcomes.add(
+                                new Outcome(file, fate, old.allocation().nodeName()))));
         return outcomes;
     }
 

@@ -991,19 +991,18 @@ public enum FindingType {
 
     /** The remedy as plain text, if it fits each job with this finding. Others list choices, of which some would harm some jobs. */
     public Optional<String> specificRemedy() {
-        boolean fits =
-                switch (this) {
-                    case UNUSED_VOLUME,
-                            RECORDS_SPLIT,
-                            CANNOT_RESTART,
-                            CHANGED_PORT,
-                            REMOVED_SERVICE,
-                            LEFT_OVER,
-                            WORK_REPEATED,
-                            TEMPLATE_GAVE_UP -> true;
-                    case TEMPLATE_RESTART, SETTING, ONLY_INSTANCE, TASK_ENDED, NOT_RESTARTED, DATA_STAYS -> false;
-                    default -> gravity == Gravity.CAUSE;
-                };
+        boolean fits = switch (this) {
+            case UNUSED_VOLUME,
+                    RECORDS_SPLIT,
+                    CANNOT_RESTART,
+                    CHANGED_PORT,
+                    REMOVED_SERVICE,
+                    LEFT_OVER,
+                    WORK_REPEATED,
+                    TEMPLATE_GAVE_UP -> true;
+            case TEMPLATE_RESTART, SETTING, ONLY_INSTANCE, TASK_ENDED, NOT_RESTARTED, DATA_STAYS -> false;
+            default -> gravity == Gravity.CAUSE;
+        };
         return fits ? Optional.of(plain(remedy)) : Optional.empty();
     }
 

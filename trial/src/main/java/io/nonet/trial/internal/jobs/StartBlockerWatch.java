@@ -157,12 +157,13 @@ public final class StartBlockerWatch {
                     time,
                     "was restarted " + MOST_KILLS + " times by its check_restart, and never got healthy"));
         }
-        new TreeMap<>(allocation.taskStates()).forEach((task, state) -> EventType.restartDelay(state)
-                .filter(delay -> delay.compareTo(limit) > 0)
-                .ifPresent(delay -> found.add(new Found(
-                        StartBlocker.FINAL,
-                        time,
-                        "waits for task " + task + ", which Nomad restarts only in " + Phrases.time(delay)))));
+        new TreeMap<>(allocation.taskStates())
+                .forEach((task, state) -> EventType.restartDelay(state)
+                        .filter(delay -> delay.compareTo(limit) > 0)
+                        .ifPresent(delay -> found.add(new Found(
+                                StartBlocker.FINAL,
+                                time,
+                                "waits for task " + task + ", which Nomad restarts only in " + Phrases.time(delay)))));
         Duration withError = timeline.since(own.errorSince);
         own.error.ifPresent(error -> found.add(new Found(
                 StartBlocker.SAME_ERROR,

@@ -363,8 +363,9 @@ public final class TrialJob {
         var history = running.nomad().jobs().history(running.id());
         return history.evaluations().stream()
                         .anyMatch(one -> Set.of("pending", "blocked").contains(one.status()))
-                || history.deployments().stream().anyMatch(one -> !Set.of("successful", "failed", "cancelled")
-                        .contains(one.status()));
+                || history.deployments().stream()
+                        .anyMatch(one ->
+                                !Set.of("successful", "failed", "cancelled").contains(one.status()));
     }
 
     /** Whether the last three allocations of an instance have failed, and the default delay now makes Nomad wait for two minutes. */

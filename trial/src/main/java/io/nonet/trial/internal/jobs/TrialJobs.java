@@ -133,13 +133,14 @@ public final class TrialJobs {
 
     /** Whether a task that runs has been restarted as often as its file allows. */
     public boolean haveUsedUpAttempts() {
-        return running().stream().anyMatch(one -> groups().stream()
-                .filter(group -> group.has(one))
-                .flatMap(group -> group.block().tasks().stream())
-                .anyMatch(task -> Optional.ofNullable(one.taskStates().get(task.name()))
-                        .filter(state ->
-                                state.restarts() >= Math.max(1, task.restart().attempts()))
-                        .isPresent()));
+        return running().stream()
+                .anyMatch(one -> groups().stream()
+                        .filter(group -> group.has(one))
+                        .flatMap(group -> group.block().tasks().stream())
+                        .anyMatch(task -> Optional.ofNullable(one.taskStates().get(task.name()))
+                                .filter(state -> state.restarts()
+                                        >= Math.max(1, task.restart().attempts()))
+                                .isPresent()));
     }
 
     /** Whether they are batch jobs, whose work each round launches anew. */
@@ -521,10 +522,13 @@ public final class TrialJobs {
      */
     private void awaitDeploymentEnd(TrialJob job) {
 
-        waits.until("the deployment of job " + job.id() + " has ended", Polling.SOON, Waits.that(() -> job.running
-                        .deployment()
-                        .filter(deployment -> deployment.status().equals("running"))
-                        .isEmpty()))
+        waits.until(
+                        "the deployment of job " + job.id() + " has ended",
+                        Polling.SOON,
+                        Waits.that(() -> job.running
+                                .deployment()
+                                .filter(deployment -> deployment.status().equals("running"))
+                                .isEmpty()))
                 .ifPresent(
                         missing -> Notes.notCovered(
                                 cluster.timeline(),

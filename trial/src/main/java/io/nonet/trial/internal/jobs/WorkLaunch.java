@@ -57,8 +57,10 @@ public final class WorkLaunch {
         Set<String> known = launches(job);
         Supplier<Optional<String>> next =
                 () -> launches(job).stream().filter(id -> !known.contains(id)).findFirst();
-        waits.forCluster("Nomad launches job " + job.id(), SOON_DUE.plus(Waits.RECOVERY), Waits.that(() -> next.get()
-                .isPresent()));
+        waits.forCluster(
+                "Nomad launches job " + job.id(),
+                SOON_DUE.plus(Waits.RECOVERY),
+                Waits.that(() -> next.get().isPresent()));
         return new RunningJob(
                 cluster, submitted.nomad().jobs().spec(next.get().orElseThrow()).orElseThrow());
     }

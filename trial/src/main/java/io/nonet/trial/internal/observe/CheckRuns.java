@@ -75,8 +75,11 @@ public final class CheckRuns implements AutoCloseable {
         if (!exists() || once(Phase.BEFORE).error().isEmpty()) {
             return Optional.empty();
         }
-        return waits.until("your check passes before the disturbance", WARM_UP, WARM_FOR, () -> run(Phase.BEFORE)
-                .error());
+        return waits.until(
+                "your check passes before the disturbance",
+                WARM_UP,
+                WARM_FOR,
+                () -> run(Phase.BEFORE).error());
     }
 
     private Run once(Phase phase) {

@@ -67,7 +67,10 @@ public record Dependency(Group caller, String service, boolean wasSeen) {
     /** The caller, and then all groups that were seen to call it, themselves or through others. */
     public List<Group> withTheirCallers(List<Dependency> all) {
         List<Dependency> seen = all.stream().filter(Dependency::wasSeen).toList();
-        return Reach.from(caller, seen.stream().map(Dependency::caller).toList(), (called, other) -> seen.stream()
-                .anyMatch(one -> one.caller.equals(other) && called.provides(one.service)));
+        return Reach.from(
+                caller,
+                seen.stream().map(Dependency::caller).toList(),
+                (called, other) ->
+                        seen.stream().anyMatch(one -> one.caller.equals(other) && called.provides(one.service)));
     }
 }

@@ -31,7 +31,8 @@ public final class Spans<T> {
 
     /** Returns the spans of all problems that were seen. */
     public synchronized Map<T, Span> all() {
-        return first.keySet().stream().collect(Collectors.toMap(problem -> problem, problem -> of(problem)
-                .orElseThrow()));
+        return first.keySet().stream()
+                .collect(Collectors.toMap(
+                        problem -> problem, problem -> of(problem).orElseThrow()));
     }
 }

@@ -80,12 +80,14 @@ final class Stops {
         Allocation instance = last.allocation();
         watch(group, instance);
         new Story(cluster.timeline())
-                .step("stop " + Phrases.name(instance) + " to see whether it writes files then", () -> jobs.of(group)
-                        .replace(group, instance));
+                .step(
+                        "stop " + Phrases.name(instance) + " to see whether it writes files then",
+                        () -> jobs.of(group).replace(group, instance));
         new Waits(cluster.timeline())
-                .until("it has stopped", Waits.RECOVERY.plus(group.killTimeout()), Waits.that(() -> toldToStop(
-                                group, instance)
-                        .isPresent()));
+                .until(
+                        "it has stopped",
+                        Waits.RECOVERY.plus(group.killTimeout()),
+                        Waits.that(() -> toldToStop(group, instance).isPresent()));
         collect(group, first, last);
     }
 

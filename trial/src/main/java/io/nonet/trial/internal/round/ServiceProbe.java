@@ -70,11 +70,12 @@ public record ServiceProbe(
     public boolean coversChecksOf(ServiceBlock service) {
         return through.isEmpty()
                 && registrations.contains(service)
-                && service.checks().stream().allMatch(check -> Call.of(check, service.port())
-                        .filter(own -> check.type().equals("tcp")
-                                ? own.port().equals(call.port())
-                                : !isChosen && own.protocol() != Protocol.TCP && own.equals(call))
-                        .isPresent());
+                && service.checks().stream()
+                        .allMatch(check -> Call.of(check, service.port())
+                                .filter(own -> check.type().equals("tcp")
+                                        ? own.port().equals(call.port())
+                                        : !isChosen && own.protocol() != Protocol.TCP && own.equals(call))
+                                .isPresent());
     }
 
     /** Numbered records for the same instances, at the service's own port. */
@@ -299,9 +300,11 @@ public record ServiceProbe(
     /** Whether a service has a fixed name and a port. */
     public static boolean canAsk(ServiceBlock service) {
         boolean hasPort = !service.port().isEmpty()
-                || service.proxy().map(proxy -> !proxy.forwardsTo().isEmpty()).orElseGet(() -> service.checks().stream()
-                        .anyMatch(check ->
-                                !check.type().equals("script") && !check.port().contains("${")));
+                || service.proxy()
+                        .map(proxy -> !proxy.forwardsTo().isEmpty())
+                        .orElseGet(() -> service.checks().stream()
+                                .anyMatch(check -> !check.type().equals("script")
+                                        && !check.port().contains("${")));
         return hasPort && !service.hasVariableInName();
     }
 

@@ -49,9 +49,10 @@ final class LongTimers implements Rule<Downtime> {
             report.advise(ShutdownDelay.none(group));
         }
         if (isLong(downtime.time(Downtime.Part.STARTING)) && !facts.lackedAService()) {
-            group.services().forEach(service -> service.checks().stream()
-                    .filter(ServiceAdvice::mayRunMoreOften)
-                    .forEach(check -> report.advise(ServiceAdvice.interval(group, service, check))));
+            group.services()
+                    .forEach(service -> service.checks().stream()
+                            .filter(ServiceAdvice::mayRunMoreOften)
+                            .forEach(check -> report.advise(ServiceAdvice.interval(group, service, check))));
         }
     }
 

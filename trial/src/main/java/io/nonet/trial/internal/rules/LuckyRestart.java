@@ -51,9 +51,10 @@ final class LuckyRestart implements Rule<GroupFacts> {
 
     /** Restarts that are further apart had a cause each, such as agents that restarted in turn. */
     private static boolean areWithin(Duration splay, List<TaskEvent> restarts) {
-        return restarts.stream().anyMatch(one -> restarts.stream()
-                .filter(other -> !other.isOf(one.allocation()))
-                .anyMatch(other ->
-                        Duration.between(one.time(), other.time()).abs().compareTo(splay) < 0));
+        return restarts.stream()
+                .anyMatch(one -> restarts.stream()
+                        .filter(other -> !other.isOf(one.allocation()))
+                        .anyMatch(other ->
+                                Duration.between(one.time(), other.time()).abs().compareTo(splay) < 0));
     }
 }

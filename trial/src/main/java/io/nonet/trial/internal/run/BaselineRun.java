@@ -86,9 +86,13 @@ public final class BaselineRun {
     /** Stops the jobs that were started, and waits until their tasks have ended. Nomad keeps their events and logs. */
     private static void stop(Cluster cluster, List<RunningJob> jobs) {
         jobs.stream().filter(job -> !job.allocations().isEmpty()).forEach(job -> job.stop(Polling.SOON));
-        new Waits(cluster.timeline()).forCluster("the jobs have ended", Waits.RECOVERY, Waits.that(() -> jobs.stream()
-                .flatMap(job -> job.allocations().stream())
-                .allMatch(Allocation::isEnded)));
+        new Waits(cluster.timeline())
+                .forCluster(
+                        "the jobs have ended",
+                        Waits.RECOVERY,
+                        Waits.that(() -> jobs.stream()
+                                .flatMap(job -> job.allocations().stream())
+                                .allMatch(Allocation::isEnded)));
     }
 
     /** What the control did instead of surviving a disturbance; empty if it survived. */

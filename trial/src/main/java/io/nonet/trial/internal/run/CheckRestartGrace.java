@@ -24,12 +24,13 @@ final class CheckRestartGrace {
     /** How long it takes until none hides anything, except those that are too long to wait for. */
     static Duration left(TrialJobs jobs, Instant now) {
         return jobs.groups().stream()
-                .flatMap(group -> hiding(group).flatMap(grace -> jobs.running().stream()
-                        .filter(group::has)
-                        .map(Allocation::createTime)
-                        .flatMap(Stream::ofNullable)
-                        .map(created ->
-                                Duration.between(now, created.plus(grace).plus(MARGIN)))))
+                .flatMap(group -> hiding(group)
+                        .flatMap(grace -> jobs.running().stream()
+                                .filter(group::has)
+                                .map(Allocation::createTime)
+                                .flatMap(Stream::ofNullable)
+                                .map(created -> Duration.between(
+                                        now, created.plus(grace).plus(MARGIN)))))
                 .filter(time -> !time.isNegative())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);

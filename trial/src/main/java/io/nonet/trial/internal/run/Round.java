@@ -247,10 +247,11 @@ final class Round {
         });
         jobs.all.stream()
                 .filter(job -> job.isBatch()
-                        && job.groups.stream().allMatch(group -> watch.down
-                                .of(group)
-                                .filter(over -> over.first() < context.faults.injectedAt())
-                                .isPresent()))
+                        && job.groups.stream()
+                                .allMatch(group -> watch.down
+                                        .of(group)
+                                        .filter(over -> over.first() < context.faults.injectedAt())
+                                        .isPresent()))
                 .filter(any -> impact.kind() == Kind.INDIRECT)
                 .forEach(job -> context.notes.notShown(job, "its work was over before the fault"));
         cluster.timeline().snapshot().ofType(Observation.Fault.class).stream()

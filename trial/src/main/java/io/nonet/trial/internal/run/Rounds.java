@@ -390,8 +390,10 @@ final class Rounds {
     }
 
     private void restart() {
-        story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> Readiness.of(cluster)
-                .recover(Polling.READY_AGAIN));
+        story.await(
+                "wait until the cluster is ready",
+                Polling.READY_AGAIN,
+                () -> Readiness.of(cluster).recover(Polling.READY_AGAIN));
         if (jobs.areBatchJobs()) {
             return;
         }

@@ -66,8 +66,9 @@ public record Selection(
 
     /** Returns a copy with the disturbances that the files have added in a trial, for further trials of their copies. */
     public Selection asIn(TrialResult result) {
-        Stream<Disturbance> tried = Stream.of(Disturbance.values()).filter(one -> result.disturbances().stream()
-                .anyMatch(own -> own.disturbance().equals(one.label())));
+        Stream<Disturbance> tried = Stream.of(Disturbance.values())
+                .filter(one -> result.disturbances().stream()
+                        .anyMatch(own -> own.disturbance().equals(one.label())));
         // They do not count as called for: one that a copy leaves unproved must not be passed over.
         return followsFiles ? with(tried, Map.of()) : this;
     }

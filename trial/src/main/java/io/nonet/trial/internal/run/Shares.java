@@ -155,8 +155,9 @@ public final class Shares {
                 .mapToLong(check -> check.interval().toSeconds() * 2 / 3)
                 .reduce(hasSingle() ? CALM : 0, Math::max);
         if (impact.has(DisturbanceEffect.FREEZES_TASK)
-                && groups.stream().flatMap(group -> group.checks().stream()).allMatch(check -> check.timeToRestart()
-                        .isEmpty())) {
+                && groups.stream()
+                        .flatMap(group -> group.checks().stream())
+                        .allMatch(check -> check.timeToRestart().isEmpty())) {
             return 10 + CALM;
         }
         long update =

@@ -126,9 +126,10 @@ public final class TrialRun {
                         "One cluster ended early, so another took its disturbances. " + early.reason())));
         Part last = run.runOne(alone.apply(rest), false);
         // A job that starts only now and then must not pass.
-        Stream<Part> unexplained = parts.stream().filter(part -> part.ending()
-                .filter(early -> early.verdict() == Verdict.FAILED)
-                .isPresent());
+        Stream<Part> unexplained = parts.stream()
+                .filter(part -> part.ending()
+                        .filter(early -> early.verdict() == Verdict.FAILED)
+                        .isPresent());
         return run.result(
                 Stream.concat(parts.stream(), Stream.of(last)).toList(),
                 Stream.concat(Stream.of(last), unexplained).toList());
@@ -159,8 +160,12 @@ public final class TrialRun {
         Timeline timeline = place.timeline();
         Part part;
         try {
-            ClusterTrial trial = new ClusterTrial(request, queue, place, mayPutOff, result -> timeline.record(result)
-                    .observation());
+            ClusterTrial trial = new ClusterTrial(
+                    request,
+                    queue,
+                    place,
+                    mayPutOff,
+                    result -> timeline.record(result).observation());
             Optional<Ending> ending = trial.run(parser);
             boolean endsTheTrial = ending.isPresent()
                     && (queue.starts.endsTheTrial(place) || ending.get().type() == FindingType.WORK_TOO_SHORT);

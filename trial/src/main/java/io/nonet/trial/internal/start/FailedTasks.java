@@ -101,16 +101,15 @@ final class FailedTasks {
     private static StartCause exit(StartRecord start, TaskEvent end, Origin origin) {
         TaskLog log = start.log(end.task());
         String code = exitCode(end);
-        String meaning =
-                switch (code) {
-                    case "0" -> ", but a service must keep running";
-                    case "126" -> " (a command cannot be executed)";
-                    case "127" -> " (a command or library was not found)";
-                    case "132" -> " (SIGILL, an instruction that the processor lacks)";
-                    case "134" -> " (SIGABRT)";
-                    case "139" -> " (SIGSEGV, a segmentation fault)";
-                    default -> "";
-                };
+        String meaning = switch (code) {
+            case "0" -> ", but a service must keep running";
+            case "126" -> " (a command cannot be executed)";
+            case "127" -> " (a command or library was not found)";
+            case "132" -> " (SIGILL, an instruction that the processor lacks)";
+            case "134" -> " (SIGABRT)";
+            case "139" -> " (SIGSEGV, a segmentation fault)";
+            default -> "";
+        };
         Certainty certainty = Certainty.FAILURE;
         if (code.matches("126|132")) {
             certainty = Certainty.PERMANENT_FAILURE;

@@ -60,12 +60,11 @@ public record StartProblems(String job, String file, boolean isBatch) {
 
     private Problem problem(String state, StartFacts facts, Optional<String> log) {
         int times = facts.cause().times();
-        String fate =
-                switch (times) {
-                    case 0 -> " did not get healthy.";
-                    case 1 -> " failed.";
-                    default -> " failed " + times + " times in the same way.";
-                };
+        String fate = switch (times) {
+            case 0 -> " did not get healthy.";
+            case 1 -> " failed.";
+            default -> " failed " + times + " times in the same way.";
+        };
         return problem(state + ": " + title(facts), fate, facts, log);
     }
 

@@ -118,10 +118,13 @@ public final class Database implements Store {
                         Setup setup = first.wire.call(
                                 () -> new Setup(first.session.weakness(), first.session.looksLikeACache()));
                         first.write(FIRST);
-                        Logins logins = new Logins(login, pause, () -> tasks.get().stream()
-                                .filter(one -> one.name().equals(task.name()))
-                                .flatMap(one -> protocol.logins(one).stream())
-                                .toList());
+                        Logins logins = new Logins(
+                                login,
+                                pause,
+                                () -> tasks.get().stream()
+                                        .filter(one -> one.name().equals(task.name()))
+                                        .flatMap(one -> protocol.logins(one).stream())
+                                        .toList());
                         return Optional.of(new Database(protocol, task.name(), timeout, records, logins, setup));
                     } catch (Failure e) {
                         if (e.kind() == Failure.Kind.KEEPS_NOTHING) {

@@ -183,9 +183,10 @@ public final class RunningTask {
     /** The first of these variables that has a value, or whose {@code NAME_FILE} or {@code FILE__NAME} names a file with one. */
     Optional<String> setting(String... names) {
         for (String one : names) {
-            Optional<String> value = variable(one).or(() -> variable(one + "_FILE")
-                    .or(() -> variable("FILE__" + one))
-                    .flatMap(this::value));
+            Optional<String> value = variable(one)
+                    .or(() -> variable(one + "_FILE")
+                            .or(() -> variable("FILE__" + one))
+                            .flatMap(this::value));
             if (value.isPresent()) {
                 return value;
             }

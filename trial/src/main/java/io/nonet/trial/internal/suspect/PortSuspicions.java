@@ -63,8 +63,9 @@ record PortSuspicions(GroupBlock group, Function<TaskBlock, Optional<ImageConfig
                 .distinct()
                 .toList();
         // A further port, such as one for metrics, is often not declared.
-        boolean areAllTaken = exposed.stream().allMatch(number -> group.ports().stream()
-                .anyMatch(other -> !other.equals(port) && (other.to() == number || other.number() == number)));
+        boolean areAllTaken = exposed.stream()
+                .allMatch(number -> group.ports().stream()
+                        .anyMatch(other -> !other.equals(port) && (other.to() == number || other.number() == number)));
         if (!areAllTaken
                 && !exposed.contains(target)
                 && tasks.stream().noneMatch(task -> mayBeTold(task, port, target))) {

@@ -495,8 +495,9 @@ public final class Clients implements AutoCloseable {
     }
 
     private ProbeClient client(ServiceProbe probe, Duration timeout) {
-        boolean stopsTooSoon = jobs.groupsOfAllVersions().stream().anyMatch(group -> group.services().stream()
-                .anyMatch(own -> own.name().equals(probe.service()) && group.stopsTooSoon(own)));
+        boolean stopsTooSoon = jobs.groupsOfAllVersions().stream()
+                .anyMatch(group -> group.services().stream()
+                        .anyMatch(own -> own.name().equals(probe.service()) && group.stopsTooSoon(own)));
         ProbeClient client = new ProbeClient(
                 probe.call(),
                 dialer(probe),

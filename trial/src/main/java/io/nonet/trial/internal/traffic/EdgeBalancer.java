@@ -297,8 +297,9 @@ public final class EdgeBalancer implements AutoCloseable {
         named("middlewares").forEach(full -> {
             String name = full.replaceFirst("@.*", "");
             if (full.endsWith("@file")
-                    || settings().noneMatch(tag -> tag.getKey()
-                            .startsWith("traefik.http.middlewares." + name.toLowerCase(Locale.ROOT) + "."))) {
+                    || settings()
+                            .noneMatch(tag -> tag.getKey()
+                                    .startsWith("traefik.http.middlewares." + name.toLowerCase(Locale.ROOT) + "."))) {
                 Notes.notCovered(
                         cluster.timeline(),
                         "None of these jobs defines Traefik's middleware " + full + ", so it is not tested."
@@ -314,12 +315,14 @@ public final class EdgeBalancer implements AutoCloseable {
                 }
             }
         });
-        named("serverstransport").forEach(name -> config.withObject("/http/serversTransports")
-                .putObject(name.replaceFirst("@.*", ""))
-                .put("insecureSkipVerify", true));
-        Stream.concat(Stream.of("nonet"), named("options")).forEach(name -> config.withObject("/tls/options")
-                .putObject(name.replaceFirst("@.*", ""))
-                .put("minVersion", "VersionTLS12"));
+        named("serverstransport")
+                .forEach(name -> config.withObject("/http/serversTransports")
+                        .putObject(name.replaceFirst("@.*", ""))
+                        .put("insecureSkipVerify", true));
+        Stream.concat(Stream.of("nonet"), named("options"))
+                .forEach(name -> config.withObject("/tls/options")
+                        .putObject(name.replaceFirst("@.*", ""))
+                        .put("minVersion", "VersionTLS12"));
         hasStandIns = !inConsul.isEmpty() && cluster.topology().hasConsul();
         if (hasStandIns) {
             servers()

@@ -53,9 +53,10 @@ public final class Mesh {
     Optional<String> behind(ServiceBlock service) {
         return service.has(ProxyBlock.Kind.PROXY)
                 ? Optional.of(service.name())
-                : service.proxy().flatMap(proxy -> proxy.linkedServices().stream()
-                        .filter(this::isProvided)
-                        .findFirst());
+                : service.proxy()
+                        .flatMap(proxy -> proxy.linkedServices().stream()
+                                .filter(this::isProvided)
+                                .findFirst());
     }
 
     public Dialer dialer(Relay relay, ServiceBlock service) {
@@ -102,9 +103,10 @@ public final class Mesh {
 
     private Stream<Upstream> upstreams() {
         return jobs.groups().stream()
-                .flatMap(group -> group.services().stream().flatMap(service -> service.proxy().stream()
-                        .flatMap(proxy -> proxy.routes().stream())
-                        .map(route -> new Upstream(group, service, route))));
+                .flatMap(group -> group.services().stream()
+                        .flatMap(service -> service.proxy().stream()
+                                .flatMap(proxy -> proxy.routes().stream())
+                                .map(route -> new Upstream(group, service, route))));
     }
 
     private boolean canBeTried(Upstream upstream) {

@@ -134,8 +134,10 @@ final class Targets {
 
     private Discovery follow(Lookup lookup, String name, List<ServiceBlock> checked) {
         Discovery discovery = lookup.inNomad()
-                ? new NomadDiscovery(nomadOf(lookup.service()), name, instance -> checked.stream()
-                        .anyMatch(service -> service.hasId(instance.id())))
+                ? new NomadDiscovery(
+                        nomadOf(lookup.service()),
+                        name,
+                        instance -> checked.stream().anyMatch(service -> service.hasId(instance.id())))
                 : new ConsulDiscovery(cluster, name, disturbed);
         closers.accept(discovery::close);
         return discovery;

@@ -42,8 +42,9 @@ public final class Recovery {
 
     /** What the jobs have noticed first, in words; empty if no request or check has failed, and nothing has happened to a task. */
     public static Optional<String> whatTouched(RoundRecord round) {
-        Stream<String> requests = round.traffic().stream().flatMap(some -> some.requests().failed().stream()
-                .map(one -> some.probe() + " failed " + Requests.words(one)));
+        Stream<String> requests = round.traffic().stream()
+                .flatMap(some ->
+                        some.requests().failed().stream().map(one -> some.probe() + " failed " + Requests.words(one)));
         Stream<String> down = round.groups().stream()
                 .filter(seen -> seen.down().isPresent())
                 .map(seen -> seen.group() + " had no healthy instance");

@@ -73,9 +73,10 @@ class SavedDiagnosesTest {
                             .lines()
                             .map(line -> line.replace(" ", ""))
                             .toList();
-                    group(file, problem, change).ifPresent(group -> assertThat(lines)
-                            .as("%s: %s", file, group)
-                            .doesNotContainAnyElementsOf(linesOf(group)));
+                    group(file, problem, change)
+                            .ifPresent(group -> assertThat(lines)
+                                    .as("%s: %s", file, group)
+                                    .doesNotContainAnyElementsOf(linesOf(group)));
                 }
             }
         });

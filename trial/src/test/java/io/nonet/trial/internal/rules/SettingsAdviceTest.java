@@ -251,9 +251,11 @@ class SettingsAdviceTest {
         JobSpec system = job("'ShutdownDelay':1000000000,'Update':{'MaxParallel':3}," + CHECKED)
                 .with(json -> json.put("Type", "system"));
 
-        assertThat(of(symptoms, system, NOMAD)).singleElement().satisfies(advice -> assertThat(advice.lines())
-                .startsWith("job \"j\" {\n  update {")
-                .doesNotContain("canary"));
+        assertThat(of(symptoms, system, NOMAD))
+                .singleElement()
+                .satisfies(advice -> assertThat(advice.lines())
+                        .startsWith("job \"j\" {\n  update {")
+                        .doesNotContain("canary"));
         assertThat(of(symptoms, system.with(json -> json.withObject("/Update").put("MaxParallel", 1)), NOMAD))
                 .isEmpty();
     }

@@ -58,8 +58,9 @@ class IncompleteAnswersTest {
 
     @Test
     void endsAWaitOfATrial() {
-        assertNames(NO_NAME, () -> new Waits(cluster.timeline())
-                .until("namespaces", LIMIT, Waits.that(this::hasNamespaces)));
+        assertNames(
+                NO_NAME,
+                () -> new Waits(cluster.timeline()).until("namespaces", LIMIT, Waits.that(this::hasNamespaces)));
     }
 
     @Test
@@ -68,16 +69,18 @@ class IncompleteAnswersTest {
         agents.answers("/v1/status/leader", "\"" + leader + ":1\"")
                 .answers("/v1/operator/autopilot/health", "{\"Healthy\": true, \"Servers\": []}");
 
-        assertNames("Nomad 1.6.3 without the field FailureTolerance,", () -> Readiness.of(cluster)
-                .await(LIMIT));
+        assertNames(
+                "Nomad 1.6.3 without the field FailureTolerance,",
+                () -> Readiness.of(cluster).await(LIMIT));
     }
 
     @Test
     void endsARecovery() {
         agents.answers("/v1/agent/members", "[{\"Name\": \"consul-0\"}]");
 
-        assertNames("Consul 1.14.3 without the field Status,", () -> Readiness.of(cluster)
-                .recover(LIMIT));
+        assertNames(
+                "Consul 1.14.3 without the field Status,",
+                () -> Readiness.of(cluster).recover(LIMIT));
     }
 
     @Test

@@ -30,9 +30,11 @@ class SharesTest {
         assertThat(divided).hasSize(clusters).anyMatch(share -> share.containsAll(shares.together()));
         assertThat(divided.stream().flatMap(List::stream))
                 .containsExactlyInAnyOrderElementsOf(Disturbance.chosen("all"));
-        assertThat(divided).allSatisfy(share -> assertThat(share).isSorted().allMatch(one -> one.lackIn(
-                        SmallestTopology.smallest(NINE, job(3, "docker", 100), share))
-                .isEmpty()));
+        assertThat(divided)
+                .allSatisfy(share -> assertThat(share)
+                        .isSorted()
+                        .allMatch(one -> one.lackIn(SmallestTopology.smallest(NINE, job(3, "docker", 100), share))
+                                .isEmpty()));
     }
 
     @Test

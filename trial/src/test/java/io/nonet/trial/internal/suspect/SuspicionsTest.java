@@ -41,8 +41,9 @@ class SuspicionsTest {
     void aPortMustLeadToWhereTheImageListens(String mode, String port, String config, String expected) {
         List<Finding> found = suspect(OF_START, withPort(mode, port, config));
 
-        assertThat(found).hasSize(expected == null ? 0 : 1).allMatch(finding -> finding.text()
-                .contains(expected));
+        assertThat(found)
+                .hasSize(expected == null ? 0 : 1)
+                .allMatch(finding -> finding.text().contains(expected));
     }
 
     @Test

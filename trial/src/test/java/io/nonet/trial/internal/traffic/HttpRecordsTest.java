@@ -62,20 +62,19 @@ class HttpRecordsTest {
         String path = exchange.getRequestURI().getPath();
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         String name = "r" + kept.size();
-        Optional<String> answer =
-                switch (exchange.getRequestMethod() + " " + path.replaceFirst("(?<=.)/.*", "")) {
-                    case "PUT /files" -> Optional.of(kept.computeIfAbsent(path, any -> body));
-                    case "POST /files", "POST /json" -> {
-                        kept.put("/files/" + name, body);
-                        exchange.getResponseHeaders().add("Location", "http://elsewhere.invalid/files/" + name);
-                        yield Optional.of(path.equals("/json") ? "{\"file\":{\"id\":\"" + name + "\"}}" : name + "\n");
-                    }
-                    case "GET /all" -> Optional.of(String.join(",", kept.values()));
-                    case "GET /echo" -> Optional.of(path + " = " + kept.get(path.replace("echo", "files")));
-                    case "GET /page" -> Optional.of("Welcome");
-                    case "GET /search" -> Optional.of(kept.getOrDefault(path.replace("search", "files"), "nothing"));
-                    default -> Optional.ofNullable(kept.get(path));
-                };
+        Optional<String> answer = switch (exchange.getRequestMethod() + " " + path.replaceFirst("(?<=.)/.*", "")) {
+            case "PUT /files" -> Optional.of(kept.computeIfAbsent(path, any -> body));
+            case "POST /files", "POST /json" -> {
+                kept.put("/files/" + name, body);
+                exchange.getResponseHeaders().add("Location", "http://elsewhere.invalid/files/" + name);
+                yield Optional.of(path.equals("/json") ? "{\"file\":{\"id\":\"" + name + "\"}}" : name + "\n");
+            }
+            case "GET /all" -> Optional.of(String.join(",", kept.values()));
+            case "GET /echo" -> Optional.of(path + " = " + kept.get(path.replace("echo", "files")));
+            case "GET /page" -> Optional.of("Welcome");
+            case "GET /search" -> Optional.of(kept.getOrDefault(path.replace("search", "files"), "nothing"));
+            default -> Optional.ofNullable(kept.get(path));
+        };
         byte[] bytes = answer.orElse("none").getBytes(UTF_8);
         exchange.sendResponseHeaders(answer.isPresent() ? 200 : 404, bytes.length);
         exchange.getResponseBody().write(bytes);

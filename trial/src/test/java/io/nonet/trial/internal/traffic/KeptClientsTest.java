@@ -34,10 +34,11 @@ class KeptClientsTest {
 
             up.remove(A);
 
-            Polling.await("its end", Polling.SOON).untilAsserted(() -> assertThat(clients.since(0))
-                    .containsExactlyInAnyOrder(
-                            new KeptConnection(A.toString(), Optional.of(7L), Optional.of("gone")),
-                            new KeptConnection(B.toString(), Optional.empty(), Optional.empty())));
+            Polling.await("its end", Polling.SOON)
+                    .untilAsserted(() -> assertThat(clients.since(0))
+                            .containsExactlyInAnyOrder(
+                                    new KeptConnection(A.toString(), Optional.of(7L), Optional.of("gone")),
+                                    new KeptConnection(B.toString(), Optional.empty(), Optional.empty())));
             assertThat(clients.since(8)).hasSize(1);
         }
         assertThat(connections).hasValue(0);

@@ -27,10 +27,11 @@ class ThrottleTest {
     void sendersTakeFewerOf240TurnsOnACrowdedHost(boolean isFullRateNeeded, int pause, String measured, long taken) {
         Throttle throttle = new Throttle();
         throttle.setFullRate(isFullRateNeeded);
-        Stream.of(measured.split(" ", -1)).map(some -> some.split("x", -1)).forEach(some -> IntStream.range(
-                        0, Integer.parseInt(some[0]))
-                .forEach(any -> throttle.saw(new Relay.Work(
-                        Duration.ofMillis(20), Duration.ofMillis(Long.parseLong(some[1])), Duration.ZERO))));
+        Stream.of(measured.split(" ", -1))
+                .map(some -> some.split("x", -1))
+                .forEach(some -> IntStream.range(0, Integer.parseInt(some[0]))
+                        .forEach(any -> throttle.saw(new Relay.Work(
+                                Duration.ofMillis(20), Duration.ofMillis(Long.parseLong(some[1])), Duration.ZERO))));
         Client client = throttle.apply(Requests::withoutInstance, Duration.ofMillis(pause));
 
         assertThat(IntStream.range(0, 240).filter(any -> client.takesTurn()).count())

@@ -151,9 +151,12 @@ class BoardTest {
     private static String text(List<JobTried> results) {
         List<String> parts = new ArrayList<>();
         for (JobTried result : results) {
-            result.details().orElseThrow().singles().forEach(single -> single.withData()
-                    .ifPresent(kept -> parts.add(
-                            "Group " + single.group() + " came back " + (kept ? "with" : "without") + " its data.")));
+            result.details()
+                    .orElseThrow()
+                    .singles()
+                    .forEach(single -> single.withData()
+                            .ifPresent(kept -> parts.add("Group " + single.group() + " came back "
+                                    + (kept ? "with" : "without") + " its data.")));
             result.findings().stream().map(Finding::text).forEach(parts::add);
             result.advice()
                     .forEach(advice -> parts.add(
