@@ -47,7 +47,7 @@
 
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <!-- If true, skips the static checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -Dchecks turns them on. -->
         <skipChecks>true</skipChecks>
         <!-- The unit tests that only a change of Nonet can break, and that are slow. They run with -Dchecks, -Pall or -Dtest. -->
@@ -79,37 +79,37 @@
              time. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
-        <amqp-client.version>5.38.0</amqp-client.version>
-        <ant.version>1.10.15</ant.version>
+        <amqp-client.version>5.39.0</amqp-client.version>
+        <ant.version>1.10.18</ant.version>
         <assertj.version>3.27.7</assertj.version>
-        <awaitility.version>4.3.0</awaitility.version>
-        <archunit.version>1.5.0</archunit.version>
+        <awaitility.version>4.4.1</awaitility.version>
+        <archunit.version>1.5.1</archunit.version>
         <bouncycastle.version>1.87</bouncycastle.version>
-        <commons-codec.version>1.19.0</commons-codec.version>
+        <commons-codec.version>1.23.0</commons-codec.version>
         <docker-java.version>3.7.1</docker-java.version>
         <edn-java.version>0.7.1</edn-java.version>
-        <error-prone.version>2.42.0</error-prone.version>
+        <error-prone.version>2.54.0</error-prone.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
-        <jackson.version>2.22.4</jackson.version>
-        <java-diff-utils.version>4.16</java-diff-utils.version>
-        <jedis.version>7.5.3</jedis.version>
-        <json-schema-validator.version>2.0.8</json-schema-validator.version>
-        <jspecify.version>1.0.0</jspecify.version>
-        <jte.version>3.2.3</jte.version>
-        <junit.version>5.14.4</junit.version>
-        <logback.version>1.6.6</logback.version>
-        <mariadb-java-client.version>3.5.11</mariadb-java-client.version>
-        <nullaway.version>0.13.0</nullaway.version>
-        <re2j.version>1.8</re2j.version>
+        <jackson.version>2.23.1</jackson.version>
+        <java-diff-utils.version>4.18</java-diff-utils.version>
+        <jedis.version>8.0.2</jedis.version>
+        <json-schema-validator.version>3.0.9</json-schema-validator.version>
+        <jspecify.version>1.0.1</jspecify.version>
+        <jte.version>3.2.5</jte.version>
+        <junit.version>6.1.3</junit.version>
+        <logback.version>1.6.10</logback.version>
+        <mariadb-java-client.version>4.0.0</mariadb-java-client.version>
+        <nullaway.version>0.14.4</nullaway.version>
+        <re2j.version>1.9</re2j.version>
         <rgxgen.version>3.1</rgxgen.version>
         <okhttp.version>5.5.1</okhttp.version>
-        <open-test-reporting.version>0.2.3</open-test-reporting.version>
+        <open-test-reporting.version>0.2.5</open-test-reporting.version>
         <picocli.version>4.7.7</picocli.version>
         <postgresql.version>42.7.15</postgresql.version>
-        <selenium.version>4.49.0</selenium.version>
+        <selenium.version>4.55.0</selenium.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <sshd.version>2.20.0</sshd.version>
-        <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+        <sshd.version>2.21.0</sshd.version>
+        <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <testcontainers.version>2.0.5</testcontainers.version>
     </properties>
 
@@ -268,7 +268,7 @@
             <dependency>
                 <groupId>org.immutables</groupId>
                 <artifactId>value-annotations</artifactId>
-                <version>2.10.1</version>
+                <version>2.12.3</version>
             </dependency>
             <!-- For tar. Not commons-compress: Testcontainers 2 needs a new one, which fails on the commons-lang3 and commons-io of many
                  builds. -->
@@ -292,27 +292,27 @@
             <dependency>
                 <groupId>commons-io</groupId>
                 <artifactId>commons-io</artifactId>
-                <version>2.21.0</version>
+                <version>2.22.0</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-lang3</artifactId>
-                <version>3.19.0</version>
+                <version>3.22.0</version>
             </dependency>
             <dependency>
                 <groupId>com.google.guava</groupId>
                 <artifactId>guava</artifactId>
-                <version>33.7.1-jre</version>
+                <version>33.8.0-jre</version>
             </dependency>
             <dependency>
                 <groupId>net.bytebuddy</groupId>
                 <artifactId>byte-buddy</artifactId>
-                <version>1.18.13</version>
+                <version>1.18.18</version>
             </dependency>
             <dependency>
                 <groupId>org.jetbrains</groupId>
                 <artifactId>annotations</artifactId>
-                <version>17.0.0</version>
+                <version>26.1.0</version>
             </dependency>
             <dependency>
                 <groupId>gg.jte</groupId>
@@ -410,7 +410,7 @@
             <dependency>
                 <groupId>org.checkerframework</groupId>
                 <artifactId>checker-qual</artifactId>
-                <version>3.55.1</version>
+                <version>4.5.0</version>
             </dependency>
             <dependency>
                 <groupId>org.mariadb.jdbc</groupId>
@@ -476,7 +476,7 @@
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>
-                <artifactId>archunit-junit5</artifactId>
+                <artifactId>archunit-junit6</artifactId>
                 <version>${archunit.version}</version>
             </dependency>
         </dependencies>
@@ -500,22 +500,22 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>3.3.1</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.4.2</version>
+                    <version>3.5.1</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>flatten-maven-plugin</artifactId>
-                    <version>1.7.3</version>
+                    <version>1.10.2</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -525,12 +525,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-antrun-plugin</artifactId>
-                    <version>3.1.0</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-failsafe-plugin</artifactId>
-                    <version>3.6.1</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <skip>${inLanes}</skip>
                         <!-- Tests on containers mostly wait, so two can run at once. -->
@@ -556,7 +556,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.7.0</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <id>versions</id>
@@ -567,10 +567,10 @@
                             <skip>${skipChecks}</skip>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>[3.8.7,)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                                 <dependencyConvergence />
                             </rules>
@@ -581,11 +581,11 @@
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.0.0</version>
+                <version>3.12.0</version>
                 <configuration>
                     <java>
                         <palantirJavaFormat>
-                            <version>2.80.0</version>
+                            <version>2.103.0</version>
                         </palantirJavaFormat>
                         <removeUnusedImports />
                     </java>
@@ -606,7 +606,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
-                <version>3.14.1</version>
+                <version>3.16.0</version>
                 <configuration>
                     <showWarnings>true</showWarnings>
                     <parameters>true</parameters>
@@ -621,7 +621,7 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>build-helper-maven-plugin</artifactId>
-                <version>3.6.0</version>
+                <version>3.9.1</version>
                 <executions>
                     <execution>
                         <!-- The property is "true" unless -pl leaves out the module cluster-tests. -->
@@ -781,7 +781,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
                 <configuration>
                     <forkCount>2</forkCount>
                     <excludes>
@@ -793,7 +793,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-source-plugin</artifactId>
-                <version>3.4.0</version>
+                <version>3.5.0</version>
                 <executions>
                     <execution>
                         <id>sources</id>
@@ -852,7 +852,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
-                <version>3.9.0</version>
+                <version>3.11.0</version>
                 <executions>
                     <execution>
                         <id>declared-is-used</id>
@@ -870,7 +870,7 @@
                                 <dependency>org.immutables:value-annotations</dependency>
                                 <dependency>org.checkerframework:checker-qual</dependency>
                                 <dependency>org.junit.jupiter:junit-jupiter</dependency>
-                                <dependency>com.tngtech.archunit:archunit-junit5</dependency>
+                                <dependency>com.tngtech.archunit:archunit-junit6</dependency>
                                 <!-- Only a step of the build runs it. -->
                                 <dependency>io.nonet:nonet-reports</dependency>
                                 <!-- Tests of trials read only its job files. -->
@@ -892,7 +892,7 @@
                                 <dependency>org.testcontainers:testcontainers</dependency>
                             </ignoredNonTestScopedDependencies>
                             <ignoredUsedUndeclaredDependencies>
-                                <!-- The aggregates junit-jupiter and archunit-junit5 bring these, in the right versions. -->
+                                <!-- The aggregates junit-jupiter and archunit-junit6 bring these, in the right versions. -->
                                 <dependency>org.junit.jupiter:*</dependency>
                                 <dependency>org.junit.platform:*</dependency>
                                 <dependency>org.opentest4j:*</dependency>
@@ -1081,29 +1081,18 @@
             </properties>
         </profile>
         <profile>
-            <!-- Warnings are errors only with the oldest compiler. Each later one adds warnings, which must not stop a build. -->
-            <id>no-warnings</id>
-            <activation>
-                <jdk>[17,18)</jdk>
-                <property>
-                    <name>checks</name>
-                </property>
-            </activation>
-            <properties>
-                <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-            </properties>
-        </profile>
-        <profile>
-            <!-- The formatter and Error Prone use the compiler's internals, so they may fail on a JDK that is newer than they are. -->
+            <!-- The formatter and Error Prone use the compiler's internals, so they may fail on a JDK that is newer than they are.
+                 Such a compiler also adds warnings, which must not stop a build. -->
             <id>checks</id>
             <activation>
-                <jdk>[17,26)</jdk>
+                <jdk>[25,26)</jdk>
                 <property>
                     <name>checks</name>
                 </property>
             </activation>
             <properties>
                 <skipChecks>false</skipChecks>
+                <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
                 <leftOutTests>None</leftOutTests>
             </properties>
             <build>
@@ -1116,7 +1105,8 @@
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.nonet -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepExcludedPaths:.*/src/test/.*</arg>
+                                <!-- Long scripts and templates are named constants, although each has one use. -->
+                                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.nonet -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepExcludedPaths:.*/src/test/.*</arg>
                             </compilerArgs>
                             <annotationProcessorPaths>
                                 <path>

@@ -29,7 +29,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-invoker-plugin</artifactId>
-                <version>3.9.1</version>
+                <version>3.11.0</version>
                 <configuration>
                     <projectsDirectory>${project.basedir}</projectsDirectory>
                     <pomIncludes>

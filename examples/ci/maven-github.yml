@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
-        with: { distribution: temurin, java-version: 17, cache: maven }
+        with: { distribution: temurin, java-version: 25, cache: maven }
       - id: nonet
         env: { NONET: "${{ vars.NONET }}" }
         run: |

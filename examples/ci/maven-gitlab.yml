@@ -1,9 +1,9 @@
 # Runs the tests of a Maven project that uses Nonet, with two pairs of versions. Copy this file to .gitlab-ci.yml,
 # and set the project's variable NONET to a URL from which your CI can clone Nonet.
 # The runner must use the Docker engine and the network of its host, where the machine images stay between runs.
-# The shell executor ignores the image, so its host needs those tools, with Maven 3.9 or newer for MAVEN_ARGS.
+# The shell executor ignores the image, so its host needs those tools.
 test:
-  image: maven:3.9-eclipse-temurin-17    # has Maven, a JDK, git, curl and bash
+  image: maven:3.10-eclipse-temurin-25    # has Maven, a JDK, git, curl and bash
   parallel:
     matrix:
       - CONSUL: 1.14.3

@@ -38,7 +38,7 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
             if (word.equals("vs")) {
                 clusters.add(new ArrayList<>());
             } else {
-                clusters.get(clusters.size() - 1).add(word);
+                clusters.getLast().add(word);
             }
         }
         List<BootBench> benches = clusters.stream()

@@ -12,12 +12,12 @@ final class Figures {
     private final Map<String, List<Long>> figures = new LinkedHashMap<>();
 
     void add(String name, long value) {
-        figures.computeIfAbsent(name, unused -> new ArrayList<>()).add(value);
+        figures.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
     }
 
     Map<String, Long> last() {
         Map<String, Long> last = new LinkedHashMap<>();
-        figures.forEach((name, values) -> last.put(name, values.get(values.size() - 1)));
+        figures.forEach((name, values) -> last.put(name, values.getLast()));
         return last;
     }
 

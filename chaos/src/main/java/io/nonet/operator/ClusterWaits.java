@@ -86,7 +86,7 @@ record ClusterWaits(Cluster cluster) {
                     List<Allocation> all = nomad().inNamespace("*").allocations().list().stream()
                             .filter(allocation -> allocation.jobId().equals(job))
                             .sorted(Comparator.comparing(Allocation::taskGroup)
-                                    .thenComparing(Allocation::createIndex)
+                                    .thenComparingLong(Allocation::createIndex)
                                     .thenComparing(Allocation::name))
                             .toList();
                     found.set(all.stream()

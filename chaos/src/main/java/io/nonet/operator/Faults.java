@@ -63,8 +63,7 @@ record Faults(Session session) {
             throw e;
         }
         end(injected);
-        new Recovery(session)
-                .awaitReady(injected.each().get(injected.each().size() - 1).id() + "  ");
+        new Recovery(session).awaitReady(injected.each().getLast().id() + "  ");
         injected.each().forEach(Injection::requireMetTraffic);
         return injected;
     }

@@ -77,7 +77,7 @@ final class Resumption {
     }
 
     private void configure(Operator operator) {
-        Path file = Path.of(words.get(words.size() - 1));
+        Path file = Path.of(words.getLast());
         String[] nodes = words.subList(1, words.size() - 1).toArray(String[]::new);
         if (options.containsKey("--restart")) {
             operator.configureAndRestart(agent().orElseThrow(), file, nodes);

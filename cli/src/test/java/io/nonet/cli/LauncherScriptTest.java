@@ -173,12 +173,13 @@ class LauncherScriptTest {
         assertThat(scripts.calls()).endsWith("java status");
     }
 
-    @Test
-    void ignoresAnOlderJavaThatIsSetForOtherPrograms() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1.8.0_392", "11.0.2", "17", "21.0.5", "24.0.1"})
+    void ignoresAnOlderJavaThatIsSetForOtherPrograms(String version) throws Exception {
         makeRelease();
         scripts.standIn("java", JAVA);
         scripts.script("old/bin/java", "#!/bin/bash\nexit 1\n");
-        scripts.script("old/release", "JAVA_VERSION=\"11.0.2\"\n");
+        scripts.script("old/release", "JAVA_VERSION=\"" + version + "\"\n");
         assertThat(scripts.run(Map.of("JAVA_HOME", folder.resolve("old").toString()), "nonet", "status"))
                 .isZero();
         assertThat(scripts.calls()).endsWith("java status");
@@ -224,7 +225,7 @@ class LauncherScriptTest {
     void releaseWithoutARuntimeSaysWhichJavaIsNeeded() throws Exception {
         makeRelease();
         assertThat(nonet("status")).isEqualTo(ExitCode.UNUSABLE);
-        assertThat(scripts.said()).contains("Java 17 or newer, found none");
+        assertThat(scripts.said()).contains("Java 25 or newer, found none");
         scripts.standIn("java", "echo 'java version \"1.8.0_392\"' >&2\n");
         assertThat(nonet("status")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said()).contains("found 1.8.0_392");
@@ -311,10 +312,10 @@ class LauncherScriptTest {
     @Test
     void saysWhichJdkIsNeeded() throws Exception {
         scripts.standIn("apt-get", "");
-        scripts.standIn("javac", "echo javac 11.0.2\n");
+        scripts.standIn("javac", "echo javac 21.0.2\n");
         assertThat(nonet("status")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said())
-                .contains("nonet needs JDK 17 or newer, found 11.0.2", "sudo apt-get install default-jdk");
+                .contains("nonet needs JDK 25 or newer, found 21.0.2", "sudo apt-get install openjdk-25-jdk");
     }
 
     @Test

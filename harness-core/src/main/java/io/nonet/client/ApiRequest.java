@@ -248,7 +248,7 @@ public final class ApiRequest {
                 }
             }
         }
-        return call.apply(http.newBuilder(), request(bases.get(bases.size() - 1)));
+        return call.apply(http.newBuilder(), request(bases.getLast()));
     }
 
     private Request request(URI base) {

@@ -70,7 +70,7 @@ public final class NodeChanges {
     public NodeSpec add(Role role) {
         Topology topology = cluster.topology();
         if (role == Role.CONSUL_SERVER) {
-            var unused = AgentSystem.consul(cluster);
+            var _ = AgentSystem.consul(cluster);
         }
         NodeSpec plain = new NodeSpec(role == Role.CONSUL_SERVER ? "consul-0" : role.label() + "-0", role);
         return add(topology.nodes(role).stream()
@@ -189,7 +189,7 @@ public final class NodeChanges {
         if (data == Data.NONE) {
             requireAnotherServer(List.of(node), "Keep its data, or use nonet node wipe to lose it on purpose.");
         } else {
-            var unused = Machine.of(cluster, node);
+            var _ = Machine.of(cluster, node);
         }
         if (cluster.topology().vaultNode().equals(Optional.of(node))) {
             throw runsVault(node);

@@ -192,7 +192,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
                         + ". If this lasts, run nonet heal --name " + topology.name() + ".");
             }
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     private List<String> catalogProblems(String service, List<NodeSpec> nodes) {

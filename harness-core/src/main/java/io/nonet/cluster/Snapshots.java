@@ -227,7 +227,7 @@ public final class Snapshots {
                         path, "it is the second snapshot of " + snapshot.agent().title() + ". Name only one.");
             }
             // Throws if the cluster lacks that agent.
-            var unused = AgentSystem.of(cluster, snapshot.agent());
+            var _ = AgentSystem.of(cluster, snapshot.agent());
             requireNotNewer(snapshot, cluster.topology());
             if (nomad.isForeign(snapshot)) {
                 requireConfined(snapshot, cluster.topology(), jobs);

@@ -84,7 +84,7 @@ final class ClassPath {
     /** Its three artifacts call each other, and a launch would use them only after it has created machines. */
     private static void requireOneBouncyCastle(ClassLoader loader) {
         try {
-            var unused = new SecretsIssuer(Topology.nineNodes(), Duration.ofHours(1), Clock.systemUTC());
+            var _ = new SecretsIssuer(Topology.nineNodes(), Duration.ofHours(1), Clock.systemUTC());
         } catch (LinkageError e) {
             throw new EnvironmentUnusableException(
                     "Nonet needs parts of Bouncy Castle that fit each other, but the tests have "
@@ -140,7 +140,7 @@ final class ClassPath {
 
     private static void requireOneJackson(ClassLoader loader) {
         try {
-            var unused = new ObjectMapper().valueToTree(List.of());
+            var _ = new ObjectMapper().valueToTree(List.of());
         } catch (LinkageError e) {
             throw new EnvironmentUnusableException(
                     Stream.of("databind.JsonNode", "core.JsonFactory", "annotation.JsonProperty")

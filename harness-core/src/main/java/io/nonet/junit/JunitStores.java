@@ -1,5 +1,7 @@
 package io.nonet.junit;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -20,8 +22,9 @@ final class JunitStores {
     }
 
     /** The value of a key in this store or one around it. If there is none, opens one, which is closed with this store. */
+    @SuppressWarnings("deprecation") // JUnit 5 lacks its successor
     static <T extends AutoCloseable> T open(Store store, Object key, Class<T> type, Supplier<T> opener) {
-        return type.cast(store.getOrComputeIfAbsent(key, any -> new Closing(opener.get()), Closing.class)
+        return type.cast(requireNonNull(store.getOrComputeIfAbsent(key, _ -> new Closing(opener.get()), Closing.class))
                 .value());
     }
 

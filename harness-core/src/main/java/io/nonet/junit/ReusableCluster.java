@@ -29,7 +29,7 @@ public final class ReusableCluster implements AutoCloseable {
         this.clusters =
                 new ClusterPool(DockerProvisioner::connect, workingDirectory, Clock.systemUTC(), Optional.empty());
         this.request = new ClusterRequest(topology, false, false, Keep.ON_FAILURE);
-        var unused = clusters.retain(request.sharingKey());
+        var _ = clusters.retain(request.sharingKey());
     }
 
     public Topology topology() {

@@ -143,7 +143,7 @@ public final class Timeline {
                 } catch (RuntimeException e) {
                     if (failure == null) {
                         failure = e;
-                    } else if (failure != e) {
+                    } else if (!failure.equals(e)) {
                         failure.addSuppressed(e);
                     }
                 }

@@ -17,6 +17,7 @@ import org.openqa.selenium.remote.CommandInfo;
 import org.openqa.selenium.remote.HttpCommandExecutor;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.remote.http.ClientConfig;
+import org.openqa.selenium.remote.http.HttpClient;
 import org.openqa.selenium.remote.http.HttpMethod;
 
 /** A Chromium without a network that shows one page from its disk. */
@@ -52,9 +53,12 @@ final class OfflineBrowser implements AutoCloseable {
     private static RemoteWebDriver connect(BrowserContainer container) throws MalformedURLException {
         return new RemoteWebDriver(
                 new HttpCommandExecutor(
+                        HttpClient.Factory.createDefault()
+                                .createClient(ClientConfig.defaultConfig()
+                                        .baseUri(container.driver())
+                                        .readTimeout(ANSWERS_WITHIN)),
                         Map.of(DEVTOOLS, new CommandInfo("/session/:sessionId/goog/cdp/execute", HttpMethod.POST)),
-                        container.driver().toURL(),
-                        ClientConfig.defaultConfig().baseUri(container.driver()).readTimeout(ANSWERS_WITHIN)),
+                        container.driver().toURL()),
                 new ImmutableCapabilities(Map.of(
                         "browserName",
                         "chrome",

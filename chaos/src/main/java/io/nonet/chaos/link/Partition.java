@@ -45,6 +45,7 @@ public record Partition(String description, Set<Way> ways) {
      *
      * @throws TopologyException if there are fewer than two sides, a side is empty, or a node is on two of them
      */
+    @SuppressWarnings("ReferenceEquality") // Each side is one object, whatever its type.
     public static Partition split(List<? extends Collection<String>> sides) {
         check(sides);
         Stream<Way> ways = sides.stream()

@@ -70,7 +70,7 @@ public final class SystemCheck {
      */
     public Optional<NodeSpec> bestServer() {
         Comparator<NodeSpec> leastHit = Comparator.comparing(this::isBroken)
-                .thenComparing(server -> cutOffFrom(server, system.servers()).size());
+                .thenComparingInt(server -> cutOffFrom(server, system.servers()).size());
         List<NodeSpec> servers = system.servers().stream().sorted(leastHit).toList();
         // A server that was just cut off still names its leader.
         return system.follower()

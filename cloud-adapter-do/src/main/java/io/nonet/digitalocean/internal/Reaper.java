@@ -48,7 +48,7 @@ final class Reaper {
     public static void main(String[] arguments) throws IOException {
         ApiAccess access = ReaperProcess.readSettings(System.in);
         // Opens all jars now, so that it does not matter if the cache is emptied.
-        var unused = Collections.list(ClassLoader.getSystemResources("none"));
+        var _ = Collections.list(ClassLoader.getSystemResources("none"));
         Clock clock = Clock.systemUTC();
         ReaperFolder folder = new ReaperFolder(
                 Path.of("..").toRealPath(), RunId.parse(arguments[0]).orElseThrow(), clock);

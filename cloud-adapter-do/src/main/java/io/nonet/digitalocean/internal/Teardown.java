@@ -266,7 +266,7 @@ final class Teardown {
             throw new EnvironmentUnusableException(
                     "Run " + run + " is removed, except for its tag " + run.tag() + ": "
                             + tagged.stream()
-                                    .sorted(Comparator.comparing(Droplet::id))
+                                    .sorted(Comparator.comparingLong(Droplet::id))
                                     .map(Droplet::label)
                                     .collect(Collectors.joining(", "))
                             + " have this tag, but no other tag of Nonet, so they were not created for the run.",

@@ -73,7 +73,7 @@ final class RecentFaults {
     }
 
     private static long end(List<TimedObservation<Fault>> stages) {
-        return stages.get(stages.size() - 1).nanos();
+        return stages.getLast().nanos();
     }
 
     private static long healedAt(List<TimedObservation<Fault>> stages) {

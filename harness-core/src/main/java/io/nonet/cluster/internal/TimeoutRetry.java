@@ -82,7 +82,7 @@ public final class TimeoutRetry {
             return Optional.empty();
         };
         return until(first, round, answer -> answer.isEmpty() && !open.stream().allMatch(isExplained))
-                .orElseThrow(() -> failures.get(failures.size() - 1));
+                .orElseThrow(() -> failures.getLast());
     }
 
     /**

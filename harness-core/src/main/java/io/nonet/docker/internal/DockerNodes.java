@@ -26,7 +26,7 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
 
     @Override
     public void check(Topology topology, NodeSpec node) {
-        var unused = MachineImage.id(docker, topology.versions(node));
+        var _ = MachineImage.id(docker, topology.versions(node));
     }
 
     @Override

@@ -188,7 +188,7 @@ public final class DockerProvisioner implements Provisioner {
     public Addresses reserve(Topology topology, Lease lease) {
         preflight().check(topology);
         if (topology.vault()) {
-            var unused = new VaultImage(topology.vaultVersion()).id(docker());
+            var _ = new VaultImage(topology.vaultVersion()).id(docker());
         }
         requireFreeName(topology.name(), lease);
         Map<String, String> used = usedSubnets();

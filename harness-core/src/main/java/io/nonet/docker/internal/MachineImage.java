@@ -293,7 +293,7 @@ final class MachineImage {
 
     /** The script's last two lines are the reason for its failure, and what to do. */
     private static EnvironmentUnusableException buildFailed(List<String> lines, int exitCode) {
-        String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+        String last = lines.isEmpty() ? "" : lines.getLast();
         if (lines.size() > 1 && last.startsWith(REMEDY)) {
             String reason = lines.get(lines.size() - 2).replaceFirst("^nonet: ", "");
             return new EnvironmentUnusableException(

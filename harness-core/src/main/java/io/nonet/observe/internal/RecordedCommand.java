@@ -35,7 +35,7 @@ public record RecordedCommand(Path run, Observations observations) {
 
     /** The time of its end; without an {@link #exitCode}, of the last thing that it recorded. */
     public Instant ended() {
-        return observations.all().get(observations.all().size() - 1).time();
+        return observations.all().getLast().time();
     }
 
     /** Empty if it was interrupted or killed, or still runs. */

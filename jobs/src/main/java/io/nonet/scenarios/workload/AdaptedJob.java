@@ -452,7 +452,7 @@ public record AdaptedJob(
         }
         List<Obstacle> found = new ArrayList<>(Obstacles.of(this, topology));
         try {
-            var unused = PlannedJob.fitToVersion(topology, this, warning -> {});
+            var _ = PlannedJob.fitToVersion(topology, this, warning -> {});
         } catch (JobFileException e) {
             found.add(e.obstacle());
         }

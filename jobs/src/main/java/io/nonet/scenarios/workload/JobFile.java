@@ -10,7 +10,6 @@ import io.nonet.observe.internal.FileErrors;
 import io.nonet.scenarios.workload.internal.ParserLimits;
 import io.nonet.scenarios.workload.internal.ValuesFile;
 import io.nonet.topology.internal.Utf8;
-import java.io.BufferedInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -105,8 +104,7 @@ public final class JobFile {
      */
     public static JobFile read(String name, InputStream stream, Path folder) {
         try {
-            // Java 17's own method of a file's stream seeks, which a pipe cannot.
-            byte[] bytes = new BufferedInputStream(stream).readNBytes(ParserLimits.LARGEST + 1);
+            byte[] bytes = stream.readNBytes(ParserLimits.LARGEST + 1);
             ParserLimits.requireSize(name, bytes.length);
             String hcl = ValuesFile.asNomadReads(name, Utf8.decode(bytes));
             if (hcl.isBlank()) {

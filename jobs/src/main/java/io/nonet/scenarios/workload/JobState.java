@@ -239,7 +239,7 @@ record JobState(
                 .filter(one ->
                         version.has(one.allocation()) || !one.allocation().isEnded())
                 .sorted(Comparator.comparing(AllocationHealth::isHealthy)
-                        .thenComparing(one -> -one.allocation().createIndex()))
+                        .thenComparingLong(one -> -one.allocation().createIndex()))
                 .toList();
         worstFirst.stream().limit(MOST_LISTED).map(this::described).forEach(lines::add);
         if (worstFirst.size() > MOST_LISTED) {

@@ -322,7 +322,7 @@ public final class StartWatch {
     }
 
     private static Optional<Event> last(List<Event> events) {
-        return events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1));
+        return events.isEmpty() ? Optional.empty() : Optional.of(events.getLast());
     }
 
     /**

@@ -155,7 +155,7 @@ public final class ClusterOutcome {
                 List<Event> middle = ofKind.subList(FIRST_SHOWN, ofKind.size() - LAST_SHOWN);
                 this.gaps.add("This list leaves out " + Words.amount(middle.size(), "events") + " of the kind "
                         + kind.word() + ", from " + Words.seconds(middle.get(0).fromNanos()) + " to "
-                        + Words.seconds(middle.get(middle.size() - 1).fromNanos()) + ".");
+                        + Words.seconds(middle.getLast().fromNanos()) + ".");
                 middle.clear();
             }
             shown.addAll(ofKind);
@@ -228,7 +228,7 @@ public final class ClusterOutcome {
                     .mapToLong(event -> event.toNanos().orElse(event.fromNanos()) - event.fromNanos())
                     .sum();
             String times = without.size() == 1 ? "" : " " + without.size() + " times,";
-            boolean lasts = without.get(without.size() - 1).toNanos().isEmpty();
+            boolean lasts = without.getLast().toNanos().isEmpty();
             String end = without.size() == 1 ? " at the end." : " and none at the end.";
             String length = " for " + Words.length(ended) + (without.size() == 1 ? "." : " in all.");
             sentences.add(Words.title(system) + " had no leader" + times + (lasts ? end : length));

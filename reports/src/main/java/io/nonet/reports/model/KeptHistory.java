@@ -29,7 +29,7 @@ public final class KeptHistory {
                 RunFileReader.read(runFile).observations().all();
         AgentHistory agents = new AgentHistory(launch.get(0));
         new NodeFiles(run.folder().resolve(NodeFiles.FOLDER), launch.get(0)).read(List.of(agents));
-        return new WorkByHand(run, launch.get(0), launch.get(launch.size() - 1).nanos())
+        return new WorkByHand(run, launch.get(0), launch.getLast().nanos())
                 .with(agents).stream()
                         .filter(seen -> CHANGES.contains(seen.observation().getClass()))
                         .toList();

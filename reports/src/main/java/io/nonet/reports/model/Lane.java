@@ -131,7 +131,7 @@ public record Lane(String name, List<Bar> bars, boolean quiet) {
 
         /** The bar that was added last; there must be one. */
         Bar last() {
-            return bars.get(bars.size() - 1);
+            return bars.getLast();
         }
 
         Lane build(long endNanos) {

@@ -306,7 +306,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         }
         run.boundedMeasurements().stream()
                 .filter(figure -> figure.bound().limit() > 0)
-                .max(Comparator.comparing(BoundedMeasurement::usedShare))
+                .max(Comparator.comparingDouble(BoundedMeasurement::usedShare))
                 .ifPresent(figure -> {
                     Measurement measured = figure.measured();
                     String words = Words.name(measured.name()) + ", " + Words.amount(measured) + " of "

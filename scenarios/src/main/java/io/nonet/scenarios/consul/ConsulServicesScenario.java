@@ -58,7 +58,7 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
         step("report all instances as healthy", () -> nodes.forEach(node -> report(node, CheckStatus.PASSING)));
         check("every agent finds all instances again", () -> checkEveryAgentFinds(all));
 
-        NodeSpec left = nodes.get(nodes.size() - 1);
+        NodeSpec left = nodes.getLast();
         Map<String, String> rest = new HashMap<>(all);
         rest.remove(left.name());
         step(

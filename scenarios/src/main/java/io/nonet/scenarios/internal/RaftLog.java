@@ -36,7 +36,7 @@ public record RaftLog(String text) {
     /** The term in which the server leads; empty if it does not, or the log lacks its election. */
     public Optional<Long> termAsLeader() {
         List<MatchResult> states = NEW_STATE.matcher(text).results().toList();
-        return states.size() < 2 || !states.get(states.size() - 1).group(1).equals("leader")
+        return states.size() < 2 || !states.getLast().group(1).equals("leader")
                 ? Optional.empty()
                 : Optional.ofNullable(states.get(states.size() - 2).group(2)).map(Long::parseLong);
     }

@@ -66,7 +66,7 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     /** Finds the leader that all servers agree on, as a step. */
     public NodeSpec leader() {
         // Read now, so that no measurement during a fault has to ask the agents.
-        var unused = system.timers();
+        var _ = system.timers();
         return leader(system.agent());
     }
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
         name = "half-upgraded",
         summary = "A half-upgraded cluster survives elections, a partition and a drain.",
         typicalSeconds = 100)
+@SuppressWarnings("JUnitMethodInvoked") // It repeats the cases of other scenarios on mixed versions.
 public record HalfUpgradedScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("a half-upgraded Consul survives an election and a partition")

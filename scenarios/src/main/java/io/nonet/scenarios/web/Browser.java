@@ -1,6 +1,7 @@
 package io.nonet.scenarios.web;
 
 import static io.nonet.scenarios.workload.Polling.SOON;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
@@ -22,6 +23,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.remote.HttpCommandExecutor;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.remote.http.ClientConfig;
+import org.openqa.selenium.remote.http.HttpClient;
 
 /**
  * A headless Chromium in its own container, for a single thread.
@@ -71,7 +73,10 @@ record Browser(Cluster cluster, RunFolder folder, BrowserContainer container, Re
                 .baseUri(container.driver())
                 // The driver takes longer only if the browser hangs.
                 .readTimeout(LOADS_WITHIN.multipliedBy(2));
-        return new RemoteWebDriver(new HttpCommandExecutor(client), capabilities);
+        return new RemoteWebDriver(
+                new HttpCommandExecutor(
+                        HttpClient.Factory.createDefault().createClient(client), requireNonNull(client.baseUrl())),
+                capabilities);
     }
 
     /** Opens an address. If that fails, {@link #error} tells why. */

@@ -132,7 +132,7 @@ final class TopologyWriter {
                     || !nodes.get(i - 1).client().equals(node.client())) {
                 groups.add(new ArrayList<>());
             }
-            groups.get(groups.size() - 1).add(node);
+            groups.getLast().add(node);
         }
         return groups;
     }

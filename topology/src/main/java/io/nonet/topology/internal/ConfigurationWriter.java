@@ -33,7 +33,7 @@ final class ConfigurationWriter {
         String indent = "  ".repeat(depth);
         StringBuilder hcl = new StringBuilder();
         byName.forEach((name, within) -> {
-            AgentSetting last = within.get(within.size() - 1);
+            AgentSetting last = within.getLast();
             int next = depth + (hasLabel(last, depth) ? 2 : 1);
             hcl.append(indent)
                     .append(name)

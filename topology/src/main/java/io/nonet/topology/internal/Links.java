@@ -70,8 +70,8 @@ public final class Links implements Component {
         files.append(RULES, packetFilter(files));
         files.file("/etc/service/link/run", RUN, NodeFiles.EXECUTABLE);
         files.reservedPorts.add(Integer.toString(Port.TOXIPROXY_CONTROL.number()));
-        files.reservedPorts.add(files.links.get(0).listenPort() + "-"
-                + files.links.get(files.links.size() - 1).listenPort());
+        files.reservedPorts.add(
+                files.links.get(0).listenPort() + "-" + files.links.getLast().listenPort());
     }
 
     /** The configuration of Toxiproxy: one proxy for each link. */

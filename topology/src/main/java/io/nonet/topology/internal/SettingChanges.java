@@ -137,9 +137,7 @@ record SettingChanges(AgentChange change, VerbatimAgents written) {
         NodeSpec node = profile.nodes().get(0);
         boolean isClient = profile.agent() == Agent.NOMAD && node.is(Role.NOMAD_CLIENT);
         if (isClient && setting.isWithin("client.meta")) {
-            return Optional.ofNullable(node.client()
-                            .meta()
-                            .get(setting.path().get(setting.path().size() - 1)))
+            return Optional.ofNullable(node.client().meta().get(setting.path().getLast()))
                     .map(value -> '"' + value + '"');
         }
         if (isClient && setting.key().matches("client\\.host_volume\\.[^.]+\\.path")) {

@@ -76,7 +76,7 @@ final class EdnHistory implements Parseable {
             try {
                 boolean discarded = skip("#_");
                 Object value = parser.nextValue(this);
-                if (value == Parser.END_OF_INPUT) {
+                if (Parser.END_OF_INPUT.equals(value)) {
                     throw new EdnException("the vector does not end");
                 }
                 if (discarded) {

@@ -180,7 +180,7 @@ final class HistoryFile {
 
     private void add(Event event) {
         if (!builder.events().isEmpty()) {
-            Event earlier = builder.events().get(builder.events().size() - 1);
+            Event earlier = builder.events().getLast();
             if (earlier.time().isPresent() != event.time().isPresent()) {
                 throw builder.wrong(event.line(), "time: expected in all events or in none");
             }

@@ -32,7 +32,7 @@ final class RegisterJudge implements Judge {
     public Judgement judge(History history, Budget budget) {
         List<Entry<Optional<String>, List<Operation>>> keys =
                 new ArrayList<>(history.byKey().entrySet());
-        keys.sort(Comparator.comparing(entry -> entry.getValue().size()));
+        keys.sort(Comparator.comparingInt(entry -> entry.getValue().size()));
         Findings findings =
                 new Findings(history, "keys", "keys that are not linearizable", "keys that could not be told");
         findings.count("keys", keys.size());

@@ -77,7 +77,7 @@ final class WatchJudge implements Judge {
                 findings.count("watches", answered.size());
                 checkOrder(answered);
                 answered.forEach(this::checkValue);
-                boolean mayHaveSeenMore = cutOff || !isAnswered(watches.get(watches.size() - 1));
+                boolean mayHaveSeenMore = cutOff || !isAnswered(watches.getLast());
                 checkMissed(acknowledged, watches.get(0).process(), answered, mayHaveSeenMore);
             }
         }

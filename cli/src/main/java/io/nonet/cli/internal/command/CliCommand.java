@@ -66,7 +66,7 @@ public abstract class CliCommand implements Callable<Integer> {
     /** The subcommand that the command line names, or else this one. */
     public final CliCommand chosen() {
         List<CommandLine> named = spec.commandLine().getParseResult().asCommandLineList();
-        return named.get(named.size() - 1).getCommand();
+        return named.getLast().getCommand();
     }
 
     private void use(CliContext given) {

@@ -190,7 +190,7 @@ public final class SecretMask {
                     findInCommand(command);
                 }
                 if (writesToStore(command) && (after(piped, "echo") > 0 || after(piped, "printf") > 0)) {
-                    hide(piped.get(piped.size() - 1), VALUE);
+                    hide(piped.getLast(), VALUE);
                 }
                 piped = token.group().equals("|") ? command : List.of();
                 command = new ArrayList<>();

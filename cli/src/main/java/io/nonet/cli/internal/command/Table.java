@@ -102,7 +102,7 @@ public final class Table {
             IntStream.range(0, widths.length)
                     .filter(column -> widths[column] > least[column])
                     .boxed()
-                    .max(Comparator.comparing(column -> widths[column]))
+                    .max(Comparator.comparingInt(column -> widths[column]))
                     .ifPresent(widest -> widths[widest]--);
         }
     }

@@ -78,7 +78,7 @@ final class JavaSteps {
                         && (step.call().invokes("exec") || step.failure().isPresent()))
                 .max(Comparator.comparing((Step step) -> step.exitCode() != ExitCode.OK)
                         .thenComparing(this::isDuringFault)
-                        .thenComparing(Step::number));
+                        .thenComparingInt(Step::number));
     }
 
     private boolean isDuringFault(Step look) {
@@ -107,8 +107,7 @@ final class JavaSteps {
         if (symptom.isEmpty()) {
             if (!isMarked && !replay.steps().isEmpty()) {
                 waits.until(replay.removed().orElse(Instant.MAX), !activeFaults.isEmpty())
-                        .forEach(wait -> add(statement(
-                                wait, replay.steps().get(replay.steps().size() - 1))));
+                        .forEach(wait -> add(statement(wait, replay.steps().getLast())));
                 markPlace();
             }
             omissions.add("The test checks nothing. Write your assertion, and then delete its last line.");
@@ -195,17 +194,15 @@ final class JavaSteps {
     }
 
     private String statement(StateWaits.Wait wait, Step last) {
-        if (wait instanceof StateWaits.Leader leader) {
-            return "operator.awaitLeader(" + java.constant(leader.agent()) + ");";
-        } else if (wait instanceof StateWaits.NoLeader none) {
-            return "operator.awaitNoLeader(" + java.constant(none.agent()) + ");";
-        } else if (wait instanceof StateWaits.Down down) {
-            return "operator.awaitDown(" + java.constant(down.agent()) + ", "
-                    + text(Piece.of(down.node(), last.bindings())) + ");";
-        } else if (wait instanceof StateWaits.Running running) {
-            return allocations(running.job(), ClusterState.RUNNING, running.count()) + ";";
-        }
-        return "operator.awaitReady();";
+        return switch (wait) {
+            case StateWaits.Leader leader -> "operator.awaitLeader(" + java.constant(leader.agent()) + ");";
+            case StateWaits.NoLeader none -> "operator.awaitNoLeader(" + java.constant(none.agent()) + ");";
+            case StateWaits.Down down ->
+                "operator.awaitDown(" + java.constant(down.agent()) + ", "
+                        + text(Piece.of(down.node(), last.bindings())) + ");";
+            case StateWaits.Running running -> allocations(running.job(), ClusterState.RUNNING, running.count()) + ";";
+            default -> "operator.awaitReady();";
+        };
     }
 
     private static String allocations(String job, String status, int count) {

@@ -119,7 +119,7 @@ final class Pacing {
     /** Returns the waits for what overlapping steps had done by then. */
     private List<Pause> advanceTo(Instant now) {
         Map<Event, Step> events =
-                new TreeMap<>(Comparator.comparing(Event::time).thenComparing(Event::step));
+                new TreeMap<>(Comparator.comparing(Event::time).thenComparingInt(Event::step));
         for (Step step : running) {
             Optional<Instant> confirmed = timeOf(FaultStage.PROVED, step.recorded());
             if (!step.recorded().ended().isAfter(now)) {

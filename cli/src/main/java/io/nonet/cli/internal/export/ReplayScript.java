@@ -128,22 +128,19 @@ final class ReplayScript {
         String asked = step.call().invokes("exec") && !(lookup instanceof Lookup.Allocation client && !client.isId())
                 ? word(Piece.of(step.call().texts().get(0), step.bindings()))
                 : "leader:nomad";
-        String call;
-        if (lookup instanceof Lookup.Leader leader) {
-            call = "leader " + leader.agent().label();
-        } else if (lookup instanceof Lookup.Other other) {
-            call = "other " + (other.index() + 1) + " "
-                    + quoted(replay.topology().nodes(other.role()).stream()
-                            .map(NodeSpec::name)
-                            .collect(Collectors.joining(" ")))
-                    + other.taken().stream().map(node -> " " + value(node)).collect(Collectors.joining());
-        } else if (lookup instanceof Lookup.NodeId id) {
-            call = "node_id " + asked + " " + value(id.node());
-        } else {
-            Lookup.Allocation allocation = (Lookup.Allocation) lookup;
-            call = "allocation " + asked + " " + quoted(allocation.job()) + " " + quoted(allocation.status()) + " "
-                    + (allocation.index() + 1) + (allocation.isId() ? " ID" : " NodeName");
-        }
+        String call = switch (lookup) {
+            case Lookup.Leader leader -> "leader " + leader.agent().label();
+            case Lookup.Other other ->
+                "other " + (other.index() + 1) + " "
+                        + quoted(replay.topology().nodes(other.role()).stream()
+                                .map(NodeSpec::name)
+                                .collect(Collectors.joining(" ")))
+                        + other.taken().stream().map(node -> " " + value(node)).collect(Collectors.joining());
+            case Lookup.NodeId id -> "node_id " + asked + " " + value(id.node());
+            case Lookup.Allocation allocation ->
+                "allocation " + asked + " " + quoted(allocation.job()) + " " + quoted(allocation.status()) + " "
+                        + (allocation.index() + 1) + (allocation.isId() ? " ID" : " NodeName");
+        };
         return "$(found " + step.number() + " " + call + ")";
     }
 

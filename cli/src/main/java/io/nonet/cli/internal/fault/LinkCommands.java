@@ -168,7 +168,7 @@ public final class LinkCommands {
     }
 
     /** A command that affects the traffic between two nodes. */
-    private abstract static class LinkFaultCommand extends NetworkCommand {
+    abstract static class LinkFaultCommand extends NetworkCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "NODE",

@@ -191,7 +191,7 @@ public final class PartitionCommand extends NetworkCommand {
             if (word.equals("/")) {
                 sides.add(new ArrayList<>());
             } else {
-                sides.get(sides.size() - 1).add(word);
+                sides.getLast().add(word);
             }
         }
         return sides.stream().map(side -> String.join(",", side)).toArray(String[]::new);

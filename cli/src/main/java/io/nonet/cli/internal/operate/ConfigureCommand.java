@@ -64,7 +64,7 @@ public final class ConfigureCommand extends ChangeCommand {
     }
 
     private String fileName() {
-        return words.get(words.size() - 1);
+        return words.getLast();
     }
 
     @Override

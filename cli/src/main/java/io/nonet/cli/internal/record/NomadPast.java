@@ -89,7 +89,7 @@ final class NomadPast {
         try {
             CompletionService<Boolean> done = new ExecutorCompletionService<>(threads);
             for (NodeSpec server : servers) {
-                Future<Boolean> unused = done.submit(() -> read(server));
+                Future<Boolean> _ = done.submit(() -> read(server));
             }
             int waiting = servers.size();
             while (waiting > 0 && !done.take().get()) {

@@ -139,6 +139,6 @@ record FaultChecks(Checks checks, Cluster cluster) {
 
     private String client() {
         List<NodeSpec> clients = cluster.topology().nomadClients();
-        return clients.get(clients.size() - 1).name();
+        return clients.getLast().name();
     }
 }

@@ -45,8 +45,7 @@ final class CaseSummary implements ObservationListener {
     synchronized List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (List<String> names : leaders.values()) {
-            lines.add("leader: " + names.get(0)
-                    + (names.size() == 1 ? "" : " before, " + names.get(names.size() - 1) + " after"));
+            lines.add("leader: " + names.get(0) + (names.size() == 1 ? "" : " before, " + names.getLast() + " after"));
         }
         clients().ifPresent(lines::add);
         return lines;

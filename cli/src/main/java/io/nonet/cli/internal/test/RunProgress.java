@@ -94,7 +94,7 @@ public final class RunProgress implements ObservationListener {
             return;
         }
         if (observation instanceof Step step && !step.isWarning() && !currentSteps.isEmpty()) {
-            currentSteps.remove(currentSteps.size() - 1);
+            currentSteps.removeLast();
         }
         text(observation).map(time::concat).ifPresent(isVerbose ? this::print : held::add);
         if (isVerbose) {
@@ -140,8 +140,7 @@ public final class RunProgress implements ObservationListener {
 
     private void draw(String lines) {
         if (!silent) {
-            terminal.draw(
-                    CLEAR_LINE + lines + (currentSteps.isEmpty() ? "" : currentSteps.get(currentSteps.size() - 1)));
+            terminal.draw(CLEAR_LINE + lines + (currentSteps.isEmpty() ? "" : currentSteps.getLast()));
         }
     }
 

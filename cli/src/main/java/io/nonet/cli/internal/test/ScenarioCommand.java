@@ -223,7 +223,7 @@ public final class ScenarioCommand extends CliCommand {
                     return ExitCode.OK;
                 }
             }
-            var unused = settings.settings().number(TrialKeys.SEED);
+            var _ = settings.settings().number(TrialKeys.SEED);
             if (repeat < 1) {
                 throw wrong("--repeat: expected at least 1, found " + repeat);
             }

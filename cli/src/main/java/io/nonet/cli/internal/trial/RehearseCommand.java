@@ -189,7 +189,7 @@ public final class RehearseCommand extends CliCommand {
                 .toList();
         TrialOutcome worst = outcomes.stream()
                 .max(Comparator.comparing((TrialOutcome one) -> ExitCode.of(one) == ExitCode.FAILED)
-                        .thenComparing(ExitCode::of))
+                        .thenComparingInt(ExitCode::of))
                 .orElseThrow();
         if (json && list instanceof Repository repository) {
             terminal.print(new RepositoryOutput(

@@ -122,7 +122,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
             lines.addAll(List.of(
                     "", "  To accept the downtime of a single instance, add under this job:", "    recovery: true"));
             if (problems.get(0).severity().isInherent()) {
-                return lines;
+                return List.copyOf(lines);
             }
         }
         List<String> entries = toAccept(shown);

@@ -160,7 +160,7 @@ public final class TryCommand extends CliCommand {
         }
         if (arguments.isEmpty()) {
             // It may have a typing error in the key jobs.
-            var unused = topology.inFile();
+            var _ = topology.inFile();
             throw wrong("expected a job file, or a nonet.yaml with jobs in this folder. ./nonet init writes one");
         }
         file.ifPresent(listed -> requireFiles(named, listed));

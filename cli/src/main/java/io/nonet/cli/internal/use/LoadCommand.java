@@ -148,7 +148,7 @@ public final class LoadCommand extends ClusterCommand {
             return;
         }
         // Fails if the cluster has none.
-        var unused = AgentSystem.consul(cluster.now());
+        var _ = AgentSystem.consul(cluster.now());
         store.consulsLimit().filter(limit -> size > limit).ifPresent(limit -> {
             throw wrong("--size: expected at most the " + limit + " bytes that Consul takes, found " + size
                     + ".\n  What to do: write limits { kv_max_value_size = " + size

@@ -69,7 +69,7 @@ public final class NodeCommands {
         public List<String> inputs() {
             // At a desk each command has a terminal, but few read from it.
             boolean asks = command.get(0).matches("(.*/)?(vi|vim|nano|tee)")
-                    || command.get(command.size() - 1).matches("(.*/)?((ba|da)?sh|stdin)|-");
+                    || command.getLast().matches("(.*/)?((ba|da)?sh|stdin)|-");
             return asks || Terminal.hasInput() ? List.of(CommandInput.STANDARD_INPUT) : List.of();
         }
 

@@ -39,7 +39,7 @@ record FrameSession(ClientSession ssh, DataInputStream in, DataOutputStream out,
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         // The channel's stream has no time limit of its own.
         CompletableFuture<Boolean> answered = new CompletableFuture<>();
-        var unused = answered.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+        var _ = answered.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(late -> ssh.close(true).isClosed());
         try {
             ChannelExec channel = ssh.createExecChannel(SshLink.shellLine(command));

@@ -199,7 +199,7 @@ final class ResumableConnection {
         giveUp();
         send(new Frame(Frame.Type.BYE, 0));
         try {
-            var unused = hasEnded.await(50, TimeUnit.MILLISECONDS);
+            var _ = hasEnded.await(50, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

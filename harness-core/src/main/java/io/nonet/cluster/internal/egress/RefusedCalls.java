@@ -61,7 +61,7 @@ public record RefusedCalls(List<String> destinations) {
     /** Makes the clients forget them. */
     public static void forget(Cluster cluster) {
         String flush = "flush set %1$s refused; flush set %1$s refused_pings".formatted(Egress.TABLE);
-        var unused = onClients(cluster.topology(), Machine.all(cluster), List.of("nft", flush));
+        var _ = onClients(cluster.topology(), Machine.all(cluster), List.of("nft", flush));
     }
 
     private static String onClients(Topology topology, List<Machine> machines, List<String> command) {

@@ -98,7 +98,7 @@ public final class LeftOutValues {
     private int append(String part, int first, int step) {
         text.append(part).append('\n');
         IntStream.range(0, part.split("\n", -1).length).forEach(i -> lines.add(first + i * step));
-        return lines.get(lines.size() - 1);
+        return lines.getLast();
     }
 
     private void appendValues(Statement one) {

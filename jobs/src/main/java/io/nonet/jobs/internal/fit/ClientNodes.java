@@ -102,7 +102,7 @@ final class ClientNodes {
                 .toList());
         IntStream.range(0, clients.size())
                 .mapToObj(number -> node(number, homes))
-                .sorted(Comparator.comparing((NodeSpec node) -> node.name().length())
+                .sorted(Comparator.comparingInt((NodeSpec node) -> node.name().length())
                         .thenComparing(NodeSpec::name))
                 .forEach(nodes::add);
         return base.toBuilder().datacenter(datacenter).nodes(nodes).build();

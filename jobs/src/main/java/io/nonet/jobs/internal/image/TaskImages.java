@@ -107,7 +107,7 @@ public final class TaskImages {
         if (names.isEmpty()) {
             return;
         }
-        var unused = ImageStore.limit(System.getenv());
+        var _ = ImageStore.limit(System.getenv());
         Thread thread = new Thread(() -> unpack(project, names, ended), "nonet-unpack");
         thread.setDaemon(true);
         thread.start();

@@ -56,7 +56,7 @@ record GoRegexp(String text) {
                     .limit(TRIES)
                     .distinct()
                     .sorted(Comparator.comparing((String example) -> !example.matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?"))
-                            .thenComparing(String::length)
+                            .thenComparingInt(String::length)
                             .thenComparing(Comparator.naturalOrder()))
                     .toList();
         } catch (RuntimeException e) {

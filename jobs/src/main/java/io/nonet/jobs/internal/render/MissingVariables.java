@@ -137,8 +137,7 @@ public final class MissingVariables {
         if (code.equals("end") && dots.size() > 1) {
             dots.pop();
         } else if (code.matches("(if|range|with|define) .*")) {
-            dots.push(element.orElse(
-                    code.startsWith("with") && !used.isEmpty() ? used.get(used.size() - 1) : dots.element()));
+            dots.push(element.orElse(code.startsWith("with") && !used.isEmpty() ? used.getLast() : dots.element()));
         }
     }
 

@@ -93,7 +93,7 @@ final class EnvironmentLines {
         NavigableMap<Integer, String> insertions = new TreeMap<>();
         actions.stream()
                 .filter(action -> mayBeginVariable(action) && prints(action))
-                .forEach(action -> insertions.put(action.get(action.size() - 1).end(), GUARD));
+                .forEach(action -> insertions.put(action.getLast().end(), GUARD));
         Matcher line = Pattern.compile("[^\\s" + MASK + "][^\\n]*").matcher(literal);
         while (line.find()) {
             String words = line.group().replace(String.valueOf(MASK), "").strip();

@@ -63,7 +63,7 @@ public final class SecretRead {
         for (String field : fields.subList(0, fields.size() - 1)) {
             parent = parent.get(field) instanceof ObjectNode known ? known : parent.putObject(field);
         }
-        String last = fields.get(fields.size() - 1);
+        String last = fields.getLast();
         if (!parent.has(last) || parent.path(last).asText().equals(TemplateData.PLACEHOLDER)) {
             parent.put(last, accepted);
         }

@@ -102,7 +102,7 @@ public final class TemplateSyntax {
             open.pop();
         }
         List<String> words = action.stream().map(Token::text).toList();
-        String last = words.get(words.size() - 1);
+        String last = words.getLast();
         if (OPENING.contains(last) || last.matches(":?=")) {
             wrong("no value after " + last, first.start());
         }

@@ -19,7 +19,7 @@ final class TextFunctions {
     /** @param arguments at least one; that from a pipe is the last */
     static String apply(String function, List<String> arguments) {
         String first = arguments.get(0);
-        String last = arguments.get(arguments.size() - 1);
+        String last = arguments.getLast();
         String result = switch (function.replaceFirst("^sprig_", "")) {
             case "print" -> String.join("", arguments);
             case "printf" -> format(first, arguments);

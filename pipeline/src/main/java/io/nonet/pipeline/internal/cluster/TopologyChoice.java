@@ -380,7 +380,7 @@ public final class TopologyChoice {
                 words.addAll(words(agent, versions(agent, launched)));
             }
         }
-        return words;
+        return List.copyOf(words);
     }
 
     /** To name the default version would choose it, and the newer syntax of a job or of an agent's file would be refused. */

@@ -164,7 +164,7 @@ record FindingPlaces(
         return file.isEmpty()
                 ? named
                 : List.of(Collections.max(
-                        named, Comparator.comparing(path -> path.toString().length())));
+                        named, Comparator.comparingInt(path -> path.toString().length())));
     }
 
     private List<Integer> numbers(Pattern pattern, String message) {

@@ -142,7 +142,7 @@ public final class FirstFile {
         return names.stream()
                 .filter(name -> !COMMON_NAMES.contains(name))
                 .reduce((outer, inner) -> inner)
-                .orElse(names.get(names.size() - 1));
+                .orElse(names.getLast());
     }
 
     private static List<String> entry(Examined file) {

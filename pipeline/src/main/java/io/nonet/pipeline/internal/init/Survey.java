@@ -223,8 +223,8 @@ public final class Survey {
                             .add(file));
         }
         // The longer ending first, since *.tpl also matches *.nomad.tpl.
-        Map<String, Rendering> families =
-                new TreeMap<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+        Map<String, Rendering> families = new TreeMap<>(
+                Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
         groups.forEach((pattern, members) -> {
             List<TemplateLanguage> languages = members.stream()
                     .flatMap(file -> file.rendering().stream())

@@ -172,7 +172,7 @@ public final class TrialRunner {
 
     private void prepareImages() {
         if (request.through().filter(one -> one != Balancer.FABIO).isPresent()) {
-            var unused = host.engine().get().prepareTraefik(host::say);
+            var _ = host.engine().get().prepareTraefik(host::say);
         }
         if (running.isEmpty()) {
             TaskImages.unpackAhead(

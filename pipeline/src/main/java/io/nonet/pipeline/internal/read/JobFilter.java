@@ -62,7 +62,7 @@ public record JobFilter(
 
     /** The jobs to try, with the given settings on top of their own. The host must be in the file's folder. */
     public Repository choose(Host host, Frontend frontend, JobsFile file, TopologyChoice topology, Settings given) {
-        var unused = topology.inFile();
+        var _ = topology.inFile();
         Repository.requireValid(file, new RequestReader(host, frontend));
         List<JobEntry> jobs = listed(file, given);
         List<String> notes = new ArrayList<>();

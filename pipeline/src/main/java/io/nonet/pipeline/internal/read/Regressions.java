@@ -95,7 +95,7 @@ public final class Regressions {
                 return List.of();
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** @param path its file, or its template */
@@ -110,7 +110,7 @@ public final class Regressions {
         if (!now.isHcl1()
                 && now.unsetPorts().isEmpty()
                 && now.inputs().stream().allMatch(kind -> kind.lacking().isEmpty())) {
-            return found;
+            return List.copyOf(found);
         }
         Optional<Version> old = oldText.isEmpty() ? Optional.empty() : before(path);
         if (now.isHcl1()
@@ -132,7 +132,7 @@ public final class Regressions {
                 }
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** The variables that all resources of this file have, in the words of {@link Inputs}. */

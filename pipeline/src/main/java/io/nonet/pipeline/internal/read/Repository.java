@@ -102,7 +102,7 @@ public record Repository(
         for (JobEntry job : file.jobs()) {
             try {
                 Settings settings = RequestReader.atDepth(job.settings(), false);
-                var unused = RequestReader.selection(settings);
+                var _ = RequestReader.selection(settings);
                 requests.requireValid(settings);
             } catch (WrongFileException expected) {
                 // A missing file fails only its job.
@@ -188,7 +188,7 @@ public record Repository(
 
     private TrialRequest.Builder request(Settings settings, List<JobFile> files, OldFiles git) {
         try {
-            var unused = RequestReader.selection(settings);
+            var _ = RequestReader.selection(settings);
             return new RequestReader(host, frontend)
                     .of(settings, files)
                     .oldFiles(new OldVersion(host, frontend, git).read(settings, files));

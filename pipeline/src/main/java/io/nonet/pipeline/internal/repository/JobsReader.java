@@ -234,7 +234,7 @@ final class JobsReader {
 
     private String pattern(String text) {
         try {
-            var unused = new FilePattern(folder, text);
+            var _ = new FilePattern(folder, text);
             return text;
         } catch (IllegalArgumentException e) {
             throw new TopologyException("", "a pattern such as jobs/**/*.nomad", text);

@@ -76,7 +76,7 @@ public record IndexView(String title, List<Row> rows, List<String> problems) {
 
         /** The measurement that is closest to its limit or furthest over it; empty if none has a limit. */
         public Optional<BoundedMeasurement> closestToLimit() {
-            return run.boundedMeasurements().stream().max(Comparator.comparing(BoundedMeasurement::usedShare));
+            return run.boundedMeasurements().stream().max(Comparator.comparingDouble(BoundedMeasurement::usedShare));
         }
 
         /** Why it did not pass, or what it did not prove although it passed; else empty. */

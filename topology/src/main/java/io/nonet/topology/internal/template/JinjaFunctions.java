@@ -190,7 +190,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
             case "list/0" -> list(items);
             case "length/0", "count/0" -> isWhole ? Values.number(items.size()) : null;
             case "first/0" -> items.isEmpty() ? null : items.get(0);
-            case "last/0" -> items.isEmpty() ? null : items.get(items.size() - 1);
+            case "last/0" -> items.isEmpty() ? null : items.getLast();
             case "unique/0" -> areAlike ? list(items.stream().distinct().toList()) : null;
             case "sort/0" ->
                 areAlike

@@ -50,7 +50,7 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
                 step.value(argument).isTextual() || step.value(argument).isIntegralNumber();
             case "regexp", "regex", "insertafter", "insertbefore" -> {
                 // Nothing tells whether the file ends with a line feed.
-                String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1).text();
+                String last = lines.isEmpty() ? "" : lines.getLast().text();
                 yield !MissingValue.isIn(text)
                         && PLAIN.matcher(text).matches()
                         && finding(text).test(last)
@@ -81,7 +81,7 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
         if (found.isEmpty()) {
             return equal.isEmpty() ? insertion().map(at -> with(at, at, line)) : Optional.of(lines);
         }
-        int last = found.get(found.size() - 1);
+        int last = found.getLast();
         return Optional.of(with(last, last + 1, line)).filter(any -> isSure(last));
     }
 
@@ -131,7 +131,7 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
         if (found.isEmpty()) {
             return Optional.of(lines.size());
         }
-        int last = found.get(found.size() - 1);
+        int last = found.getLast();
         return Optional.of(before.isEmpty() ? last + 1 : last).filter(any -> isSure(last));
     }
 

@@ -245,7 +245,7 @@ final class Script {
         }
         Written written = ofMachine.computeIfAbsent(path, any -> {
             files.add(new Written(path, machine, new ArrayList<>()));
-            return files.get(files.size() - 1);
+            return files.getLast();
         });
         written.lines().addAll(Line.under(body, unknown));
     }

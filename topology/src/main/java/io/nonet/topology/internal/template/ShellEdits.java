@@ -34,7 +34,7 @@ final class ShellEdits {
                         .forEach(targets::add);
             } else if (copier.find()) {
                 List<String> words = words(command.substring(copier.end()).replaceFirst("[;|].*", ""));
-                String last = words.isEmpty() ? "" : words.get(words.size() - 1).replaceFirst("/$", "");
+                String last = words.isEmpty() ? "" : words.getLast().replaceFirst("/$", "");
                 words.stream()
                         .limit(Math.max(0, words.size() - 1))
                         .filter(word -> !word.startsWith("-"))

@@ -176,7 +176,7 @@ final class Template {
             }
             List<Integer> parts = tag.opens() ? parts(at, to) : List.of(at);
             // The tools refuse a block that does not end.
-            if (parts.get(parts.size() - 1) == tags.size()) {
+            if (parts.getLast() == tags.size()) {
                 output.value("\n" + MissingValue.of("") + "\n", tag, conditions);
             }
             switch (tag.kind()) {
@@ -188,7 +188,7 @@ final class Template {
                 case INCLUDE -> include(tag, conditions);
                 default -> set(tag, conditions);
             }
-            at = parts.get(parts.size() - 1);
+            at = parts.getLast();
         }
         scope.leave();
     }
@@ -271,7 +271,7 @@ final class Template {
         Map<String, JsonNode> before = new HashMap<>(scope.own);
         Set<String> conditions = new HashSet<>(outer);
         List<Round> rounds = new ArrayList<>();
-        Map<String, JsonNode> within = setLater(parts.get(parts.size() - 1));
+        Map<String, JsonNode> within = setLater(parts.getLast());
         within.putAll(before);
         restore(scope, within);
         for (Round round : isUsual ? rounds(loop, all) : List.of(new Round(Map.of(), all))) {

@@ -191,7 +191,7 @@ final class TerraformValues {
 
     private static @Nullable JsonNode known(String name, List<JsonNode> arguments) {
         JsonNode first = arguments.get(0);
-        JsonNode last = arguments.get(arguments.size() - 1);
+        JsonNode last = arguments.getLast();
         if (name.equals("jsonencode") && arguments.size() == 1) {
             return first.isTextual() && MissingValue.isAllOf(first.asText())
                     ? null

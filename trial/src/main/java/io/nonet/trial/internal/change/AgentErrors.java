@@ -62,9 +62,9 @@ public final class AgentErrors {
         return byKind.values().stream()
                 .filter(alike -> (isUpgrade && alike.size() >= LASTING)
                         || Suspects.rankOf(alike.get(0).words(), made).isPresent())
-                .sorted(Comparator.comparing((List<Logged> alike) ->
+                .sorted(Comparator.comparingInt((List<Logged> alike) ->
                                 Suspects.rankOf(alike.get(0).words(), made).orElse(Integer.MAX_VALUE))
-                        .thenComparing(alike -> -alike.size()))
+                        .thenComparingInt(alike -> -alike.size()))
                 .limit(MOST_QUOTED)
                 .map(alike -> alike.get(0).agent() + " logs: "
                         + shortened(alike.get(0).words()))

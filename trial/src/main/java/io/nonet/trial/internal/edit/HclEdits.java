@@ -40,14 +40,12 @@ final class HclEdits {
     static String append(Statement list, List<String> more) {
         String text = list.text;
         List<Range> entries = list.entries().orElseThrow();
-        int last = entries.isEmpty()
-                ? list.valueStart() + 1
-                : entries.get(entries.size() - 1).to();
+        int last = entries.isEmpty() ? list.valueStart() + 1 : entries.getLast().to();
         int after = HclLexer.find(text, last, ",]");
         boolean hasComma = text.charAt(after) == ',';
         int feed = HclLexer.find(text, hasComma ? after + 1 : last, "]\n");
         boolean endsWithHeredoc =
-                !entries.isEmpty() && list.text(entries.get(entries.size() - 1)).startsWith("<<");
+                !entries.isEmpty() && list.text(entries.getLast()).startsWith("<<");
         if (endsWithHeredoc && !hasComma) {
             throw new NotEditableException(
                     "The list " + list.name + " in line " + list.line() + " ends with a heredoc.");
@@ -114,11 +112,7 @@ final class HclEdits {
     private static String insert(Statement block, List<Statement> before, List<String> lines, boolean isSetOff) {
         String text = block.text;
         int feed = HclLexer.find(
-                text,
-                before.isEmpty()
-                        ? block.sign + 1
-                        : before.get(before.size() - 1).end(),
-                "\n");
+                text, before.isEmpty() ? block.sign + 1 : before.getLast().end(), "\n");
         if (feed >= block.end()) {
             throw new NotEditableException("The block in line " + block.line() + " does not end on a line of its own.");
         }
@@ -175,8 +169,7 @@ final class HclEdits {
         List<Statement> aligned = new ArrayList<>();
         for (Statement one : attributes) {
             if (!aligned.isEmpty()) {
-                int feed =
-                        HclLexer.find(one.text, aligned.get(aligned.size() - 1).end(), "\n");
+                int feed = HclLexer.find(one.text, aligned.getLast().end(), "\n");
                 if (feed < one.text.lastIndexOf('\n', one.start)) {
                     aligned.clear();
                 }

@@ -69,7 +69,7 @@ public record SlowAnswers(Requests requests, Duration answer) {
     }
 
     private static long underWayAtLast(List<Answered> own) {
-        long last = own.get(own.size() - 1).startNanos();
+        long last = own.getLast().startNanos();
         return own.stream().filter(request -> Requests.end(request) >= last).count();
     }
 

@@ -58,7 +58,7 @@ public final class TroubledTime {
                 .map(one -> new Stretch(one.from(), one.hasLastingEffect() ? FOR_EVER : one.to() + aftermath)));
         List<Long> calm =
                 failures.stream().filter(time -> !touches(direct, time, time)).toList();
-        boolean failsByItself = (!calm.isEmpty() && calm.get(calm.size() - 1) - calm.get(0) >= APART.toNanos())
+        boolean failsByItself = (!calm.isEmpty() && calm.getLast() - calm.get(0) >= APART.toNanos())
                 || events.entrySet().stream()
                         .anyMatch(own -> own.getValue().failsWithoutWaiting()
                                 && Set.of(own.getKey()).containsAll(down));

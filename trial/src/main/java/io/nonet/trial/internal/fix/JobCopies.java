@@ -52,7 +52,7 @@ record JobCopies(TrialRequest request, List<AdaptedJob> jobs, Map<Integer, Strin
     int fileOf(String file, String job) {
         return IntStream.range(0, jobs.size())
                 .boxed()
-                .max(Comparator.comparing(
+                .max(Comparator.comparingInt(
                         (Integer i) -> likeness(request.files().get(i).name(), file)
                                 + likeness(jobs.get(i).spec().id(), job)))
                 .orElseThrow();

@@ -60,7 +60,7 @@ record StartFix(JobCopies copies, Function<List<Change>, TrialOutcome> trial) {
                     continue;
                 }
                 try {
-                    var unused = copies.with(List.of(change));
+                    var _ = copies.with(List.of(change));
                     changes.removeIf(change::competesWith);
                     changes.add(change);
                     hasAdded = true;

@@ -86,7 +86,7 @@ final class HostLoad {
         return Optional.of(new Trouble(
                 "a sound control beside it took " + Phrases.seconds(taken) + " for work of " + Phrases.seconds(needed),
                 slow.get(0).end() - slow.get(0).work().taken().toNanos(),
-                slow.get(slow.size() - 1).end(),
+                slow.getLast().end(),
                 false));
     }
 }

@@ -43,7 +43,7 @@ public final class Processes {
 
     /** Lets them go on, if they are still there. */
     public static void thaw(Cluster cluster, Allocation allocation, List<String> tasks) {
-        var unused = signal(cluster, allocation, "thaw", tasks);
+        var _ = signal(cluster, allocation, "thaw", tasks);
     }
 
     private static long signal(Cluster cluster, Allocation allocation, String mode, List<String> tasks) {

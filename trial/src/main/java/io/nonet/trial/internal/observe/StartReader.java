@@ -26,7 +26,7 @@ public final class StartReader {
 
     /** Takes the allocations of one instance, the newest last. */
     public static StartRecord read(TrialJob job, Group group, List<Allocation> allocations) {
-        Allocation newest = allocations.get(allocations.size() - 1);
+        Allocation newest = allocations.getLast();
         Map<String, TaskLog> logs = new HashMap<>();
         newest.taskStates().forEach((task, state) -> {
             if (EventType.STARTED.isIn(state)) {

@@ -160,8 +160,7 @@ public final class StartingGroups {
             List<Allocation> allocations =
                     lives.stream().map(AllocationHealth::allocation).toList();
             int failures = failures(group, allocations).size();
-            if (failures > mostFailures
-                    && (!isWell(group, lives.get(lives.size() - 1)) || (looksBack && failures > 1))) {
+            if (failures > mostFailures && (!isWell(group, lives.getLast()) || (looksBack && failures > 1))) {
                 worst = allocations;
                 mostFailures = failures;
             }

@@ -55,7 +55,7 @@ public final class TaskOutput {
                 List<String> lines = log(job, allocation, task.getKey()).lines();
                 return Optional.of("Task " + task.getKey() + ": "
                         + failure.get().displayMessage()
-                        + (lines.isEmpty() ? "" : "; its last output: " + Phrases.quote(lines.get(lines.size() - 1))));
+                        + (lines.isEmpty() ? "" : "; its last output: " + Phrases.quote(lines.getLast())));
             }
         }
         return Optional.empty();

@@ -20,7 +20,7 @@ public record CheckRecord(List<Run> during, List<Run> after) {
 
     /** Why the last run failed; empty if it passed. */
     public Optional<String> lastError() {
-        return after.get(after.size() - 1).error();
+        return after.getLast().error();
     }
 
     /** The start of the first of the runs at the end that all failed; empty if the last one passed. */

@@ -42,7 +42,7 @@ public record RecordRequests(ServiceRequest write, ServiceRequest read) {
         if (arrows.isEmpty()) {
             throw wrong("two requests with -> between them");
         }
-        MatchResult last = arrows.get(arrows.size() - 1);
+        MatchResult last = arrows.getLast();
         // A location is a whole path.
         return List.of(
                 text.substring(0, last.start()),

@@ -138,7 +138,7 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
                 failed.isEmpty()
                         ? probe + ": only " + Phrases.count(answers, "answer") + " so far"
                         : "%s: %d of the last %d requests failed, the last %s"
-                                .formatted(probe, failed.size(), late.size(), words(failed.get(failed.size() - 1))));
+                                .formatted(probe, failed.size(), late.size(), words(failed.getLast())));
     }
 
     /** The longest time in which no client got a good answer. */

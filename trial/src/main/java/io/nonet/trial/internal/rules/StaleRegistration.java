@@ -18,7 +18,7 @@ final class StaleRegistration implements Rule<GroupFacts> {
     public void check(GroupFacts facts, Report report) {
         boolean isStale = facts.services.stream()
                 .filter(service -> service.traffic.stillFailing().isPresent() && !service.failed.isEmpty())
-                .map(service -> service.failed.get(service.failed.size() - 1))
+                .map(service -> service.failed.getLast())
                 .anyMatch(last -> !Requests.foundNoInstance(last)
                         && GroupRecord.clients(facts.seen.after()).stream()
                                 .noneMatch(client -> last.target().startsWith(client + " ")));

@@ -22,7 +22,7 @@ final class TaskEnded implements Rule<TaskFacts> {
                     ? "The program in " + one.subject() + " exited by itself"
                     : "Nomad could not run " + one.subject();
             List<String> lines = tasks.output();
-            String last = lines.isEmpty() ? "" : "; its last output: " + Phrases.quote(lines.get(lines.size() - 1));
+            String last = lines.isEmpty() ? "" : "; its last output: " + Phrases.quote(lines.getLast());
             report.add(TASK_ENDED, tasks.origin(one), what + " (" + one.message() + ")" + last);
         });
     }

@@ -213,7 +213,7 @@ public final class TrialRun {
                                 one.id(), one.kind(), first.redaction().apply(one.text()), one.duration()))
                         .toList(),
                 notes,
-                parts.get(parts.size() - 1).substitutes());
+                parts.getLast().substitutes());
         parts.stream().skip(1).flatMap(results).forEach(first::record);
         first.record(new Diagnosed(result.diagnosis()));
         queue.differences.bearingOn(result.verdict()).forEach(difference -> difference.noteOn(first));
@@ -256,7 +256,7 @@ public final class TrialRun {
             for (Future<Part> part : running) {
                 parts.add(part.get());
             }
-            return parts;
+            return List.copyOf(parts);
         } catch (ExecutionException e) {
             stop(threads);
             throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());

@@ -32,7 +32,7 @@ final class FailedTasks {
                 .collect(Collectors.groupingBy(TaskEvent::task, LinkedHashMap::new, Collectors.toList()));
         List<StartCause> causes = new ArrayList<>();
         byTask.forEach((task, failures) -> {
-            TaskEvent last = failures.get(failures.size() - 1);
+            TaskEvent last = failures.getLast();
             long times =
                     failures.stream().filter(failure -> isSame(failure, last)).count();
             if (!last.isOf(start.allocation())) {

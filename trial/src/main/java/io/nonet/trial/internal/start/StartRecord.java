@@ -44,7 +44,7 @@ public record StartRecord(
     }
 
     public Allocation allocation() {
-        return allocations.get(allocations.size() - 1);
+        return allocations.getLast();
     }
 
     /** Whether a task wants the processor or the disk, so that a busy host may hold it up. */

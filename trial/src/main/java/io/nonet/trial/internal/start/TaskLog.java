@@ -68,7 +68,7 @@ public record TaskLog(List<String> stdout, List<String> stderr) {
         }
         String fatal =
                 all.stream().skip(1).filter(FATAL.asPredicate()).findFirst().orElse(all.get(1));
-        return Stream.of(all.get(0), fatal, all.get(all.size() - 1)).distinct().toList();
+        return Stream.of(all.get(0), fatal, all.getLast()).distinct().toList();
     }
 
     /** Each run repeats its lines, with other times and process ids. */

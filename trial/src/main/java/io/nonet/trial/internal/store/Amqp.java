@@ -178,7 +178,7 @@ final class Amqp implements Protocol {
         @Override
         public Set<Long> read() throws IOException, InterruptedException {
             if (!hasStore()) {
-                return Set.of();
+                return new HashSet<>();
             }
             awaitEarlierReaders();
             String mark = "end " + UUID.randomUUID();

@@ -155,7 +155,7 @@ public final class Database implements Store {
 
     /** Why none of these logins could write. */
     private static IOException problem(Protocol protocol, List<Login> logins, List<Failure> failures) {
-        Failure last = failures.get(failures.size() - 1);
+        Failure last = failures.getLast();
         if (last.kind() == Failure.Kind.UNAVAILABLE) {
             return last;
         }

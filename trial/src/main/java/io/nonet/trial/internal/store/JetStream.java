@@ -98,7 +98,7 @@ final class JetStream implements Protocol {
                 if (nats.isInCluster()) {
                     throw noLeader();
                 }
-                return Set.of();
+                return new HashSet<>();
             }
             Set<Long> numbers = new HashSet<>();
             List<Long> gaps = fetch(LongStream.range(1, mark()).boxed().toList(), numbers);

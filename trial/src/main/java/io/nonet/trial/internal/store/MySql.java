@@ -69,7 +69,7 @@ final class MySql implements Protocol {
                 return error.getErrorCode() == NO_TABLE || error.getErrorCode() == NO_DATABASE;
             }
 
-            /** Root may write to a server that is read-only, and would so make a replica differ from its primary. */
+            // Root may write to a server that is read-only, and would so make a replica differ from its primary.
             @Override
             public void write(long number) throws SQLException {
                 if (!Set.of("0", "OFF").containsAll(column("SELECT @@read_only"))) {

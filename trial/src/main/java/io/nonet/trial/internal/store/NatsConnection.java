@@ -136,7 +136,7 @@ final class NatsConnection {
                 throw Failure.closed();
             }
             int headers = hasHeaders ? size(words.get(words.size() - 2)) : 0;
-            int size = size(words.get(words.size() - 1));
+            int size = size(words.getLast());
             byte[] message = in.readNBytes(size);
             if (headers > size || !line().isEmpty()) {
                 throw Failure.closed();

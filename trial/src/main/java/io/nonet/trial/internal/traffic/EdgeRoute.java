@@ -93,7 +93,7 @@ record EdgeRoute(String host, String prefix, boolean strips, boolean tls, String
                 .filter(router -> !tags.getOrDefault(router + "service", "").endsWith("@internal"))
                 .flatMap(router -> ofRouter(service, router, tags).stream())
                 .sorted(Comparator.comparing((EdgeRoute route) -> !route.tls)
-                        .thenComparing(route -> route.prefix.length()));
+                        .thenComparingInt(route -> route.prefix.length()));
     }
 
     private static Optional<EdgeRoute> ofRouter(String service, String router, Map<String, String> tags) {
