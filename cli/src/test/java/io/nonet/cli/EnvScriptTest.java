@@ -73,7 +73,7 @@ class EnvScriptTest {
     void aFailedBuildDisconnects() throws Exception {
         java("");
         scripts.script("pom.xml", "");
-        scripts.standIn("javac", "echo javac 17.0.15\n");
+        scripts.standIn("javac", "echo javac 25.0.3\n");
         scripts.standIn("mvn", "echo 'COMPILATION ERROR (see above'; exit 1\n");
 
         assertDisconnects("env");

@@ -59,7 +59,7 @@ class LauncherScriptTest {
         scripts.standIn("docker", "echo engine >>\"$CALLS\"\n");
         scripts.script("scenarios/test-envoy", "#!/bin/sh\n");
         scripts.script("cluster-tests/images", "#!/bin/sh\necho images of tests >>\"$CALLS\"\n");
-        scripts.standIn("javac", "echo javac 17.0.15\n");
+        scripts.standIn("javac", "echo javac 25.0.3\n");
         scripts.standIn("mvn", MAVEN);
         scripts.standIn("java", JAVA);
     }

@@ -131,8 +131,8 @@ public final class ReleaseSite implements AutoCloseable {
             exchange.sendResponseHeaders(200, content.length);
             boolean whole = !cutOff.contains(path) && !standingStill.contains(path);
             exchange.getResponseBody().write(content, 0, whole ? content.length : content.length / 2);
+            exchange.getResponseBody().flush();
             if (standingStill.contains(path)) {
-                exchange.getResponseBody().flush();
                 closed.await();
             }
         } catch (InterruptedException e) {

@@ -189,7 +189,7 @@ public final class ApiRequest {
         Call call = client.connectTimeout(limit).readTimeout(silence).build().newCall(request);
         // Not OkHttp's call timeout, which would include the endless body. True once answered or timed out.
         AtomicBoolean decided = new AtomicBoolean();
-        CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
+        CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                 .execute(() -> {
                     if (decided.compareAndSet(false, true)) {
                         call.cancel();

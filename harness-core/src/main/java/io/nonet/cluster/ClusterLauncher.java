@@ -89,10 +89,12 @@ public record ClusterLauncher(
         ClusterDirectory directory = ClusterDirectory.of(project().folder(), topology.name());
         Lease lease = new Lease(run, Owner.current(), detached, clock.instant().plus(lifetime), directory.path());
         // In the background, while the provisioner creates the network and the containers.
-        var issuer = CompletableFuture.supplyAsync(() -> new SecretsIssuer(topology, lifetime, clock));
+        var issuer = CompletableFuture.supplyAsync(
+                () -> new SecretsIssuer(topology, lifetime, clock), Thread::startVirtualThread);
         long start = timeline.nanos();
         Addresses addresses = provisioner.reserve(topology, lease);
-        CompletableFuture<ClusterSecrets> secrets = issuer.thenApplyAsync(keys -> keys.issue(addresses));
+        CompletableFuture<ClusterSecrets> secrets =
+                issuer.thenApplyAsync(keys -> keys.issue(addresses), Thread::startVirtualThread);
         try {
             if (onFailure.keep()) {
                 keep(topology.name());

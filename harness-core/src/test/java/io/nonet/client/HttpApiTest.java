@@ -240,9 +240,9 @@ class HttpApiTest {
         AGENT.answers(held).answers(held).answers(BROKEN).answers("1");
         HttpApi api = HttpApi.at(AGENT.base(), AGENT.tls());
         CompletableFuture<?> one =
-                CompletableFuture.runAsync(() -> api.get("/v1/x").send());
+                CompletableFuture.runAsync(() -> api.get("/v1/x").send(), Thread::startVirtualThread);
         CompletableFuture<?> two =
-                CompletableFuture.runAsync(() -> api.get("/v1/x").send());
+                CompletableFuture.runAsync(() -> api.get("/v1/x").send(), Thread::startVirtualThread);
         CompletableFuture.allOf(one, two).join();
         assertThatExceptionOfType(ApiUnreachableException.class)
                 .isThrownBy(() -> api.get("/v1/x").send());

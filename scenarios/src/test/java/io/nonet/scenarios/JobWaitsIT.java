@@ -423,7 +423,8 @@ class JobWaitsIT {
 
         withoutScheduler(cluster, () -> {
             job.scale(2);
-            assertion.add(CompletableFuture.runAsync(() -> assertThat(job).withoutOverlap()));
+            assertion.add(
+                    CompletableFuture.runAsync(() -> assertThat(job).withoutOverlap(), Thread::startVirtualThread));
             await("its patience", LIMIT)
                     .during(Duration.ofSeconds(1))
                     .atMost(Duration.ofSeconds(5))

@@ -208,7 +208,8 @@ class TrueWaitsIT {
     }
 
     private static CompletableFuture<Void> later(int seconds, Runnable action) {
-        return CompletableFuture.runAsync(action, CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS));
+        return CompletableFuture.runAsync(
+                action, CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Thread::startVirtualThread));
     }
 
     @Test

@@ -24,6 +24,8 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.net.URLConnection;
 import java.util.Date;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
 /** Architecture rules for all modules. Each module includes them with {@code ArchTests.in(HouseRules.class)} and adds its own. */
@@ -95,6 +97,17 @@ public final class HouseRules {
             .callMethodWhere(calls(System.class, "currentTimeMillis"))
             .orShould()
             .callConstructor(Date.class);
+
+    /** With two processors that pool has one thread, which the user's code may block. A time limit would then never end. */
+    @ArchTest
+    public static final ArchRule nothingRunsInTheCommonPool = noClasses()
+            .should()
+            .callMethodWhere(describe(
+                    "gives a CompletableFuture no executor",
+                    call -> call.getTargetOwner().isEquivalentTo(CompletableFuture.class)
+                            && call.getName().matches(".*Async|delayedExecutor")
+                            && call.getTarget().getRawParameterTypes().stream()
+                                    .noneMatch(type -> type.isEquivalentTo(Executor.class))));
 
     @ArchTest
     public static final ArchRule nothingPrints = NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS;

@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 /** Launches the clusters of a build's tests on droplets, and removes them when its {@link Budget} is used up. Thread-safe. */
 final class BuildProvisioner implements Provisioner {
     private static final Logger LOG = LoggerFactory.getLogger(BuildProvisioner.class);
-    private static final Executor AFTER_A_WHILE = CompletableFuture.delayedExecutor(15, TimeUnit.SECONDS);
+    private static final Executor AFTER_A_WHILE =
+            CompletableFuture.delayedExecutor(15, TimeUnit.SECONDS, Thread::startVirtualThread);
 
     private final DigitalOcean account;
     private final Path folder;

@@ -159,8 +159,8 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         LaunchPlan plan = quote.plan();
         LocalState state = state(topology.name());
         state.requireFreeName();
-        programsPrepared =
-                CompletableFuture.runAsync(() -> planned.setUp().programs().prepare(topology));
+        programsPrepared = CompletableFuture.runAsync(
+                () -> planned.setUp().programs().prepare(topology), Thread::startVirtualThread);
         OperatorKey key = OperatorKey.generate();
         DropletCluster cluster = new DropletCluster(
                 plan.run(),

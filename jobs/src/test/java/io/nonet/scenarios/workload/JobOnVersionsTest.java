@@ -122,7 +122,7 @@ class JobOnVersionsTest {
 
     /** The fields of a group, a version that reads them, one that does not, and what the warning names. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             service | 'MaxClientDisconnect':1                   | 1.9.7  | 1.10.0 | lost_after
             service | 'StopAfterClientDisconnect':1             | 1.9.7  | 1.10.0 | stop_on_client_after
             service | 'PreventRescheduleOnLost':true            | 1.9.7  | 1.10.0 | replace = false

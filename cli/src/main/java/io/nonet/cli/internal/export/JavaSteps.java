@@ -237,7 +237,7 @@ final class JavaSteps {
         if (isInBackground(step)) {
             results.put(step.number(), variables.fresh("meanwhile"));
             add("var " + results.get(step.number()) + " = " + java.type(CompletableFuture.class) + ".runAsync("
-                    + lambda(checked(calls, step)) + ");");
+                    + lambda(checked(calls, step)) + ", Thread::startVirtualThread);");
         } else if (step.failure().isEmpty()
                 && !step.injected().isEmpty()
                 && !step.call().invokes("restart")) {

@@ -130,7 +130,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
             lines.addAll(List.of("", "  Or accept that for now, under this job in " + file + ":", "    accept:"));
             entries.forEach(line -> lines.add("      " + line));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private String heading(JobFinding finding) {

@@ -241,7 +241,7 @@ class TryOutputTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = ';', textBlock = """
         FAILED       # OUTAGE SINGLE_DOWNTIME                     # --recovery
         FAILED       # OUTAGE SINGLE_DOWNTIME NO_WRITES NOT_SHOWN # --recovery --no-writes
         FAILED       # OUTAGE SINGLE_DOWNTIME OUT_OF_MEMORY       #

@@ -19,7 +19,7 @@ class GoTemplateTest {
     private static final Map<String, String> ENVIRONMENT = Map.of("NOMAD_JOB_NAME", "shop", "EMPTY", "");
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = ';', quoteCharacter = '^', textBlock = """
             {{ "x" | key }}                                                  # CONSUL_KEY     # x
             {{ key (printf "a/%s" "b") }}                                    # CONSUL_KEY     # a/b
             {{ $p := "x" }} {{ if true }}{{ key $p }}{{ end }}               # CONSUL_KEY     # x

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JobSecretsInVaultTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '~', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = ';', quoteCharacter = '~', textBlock = """
             {{ with secret "kv/data/a/b" }}{{ .Data.data.pw }}{{ end }}                               # kv/data/a/b  # kv/a/b/pw
             {{- with secret "/kv/a" -}}{{.Data.data.pw | toJSON}}{{- end -}}{{ .Data.data.no }}       # kv/data/a    # kv/a/pw
             {{ with secret "old/a" }}{{ .Data.pw }}{{ end }}                                          # old/a        # old/a/pw

@@ -47,9 +47,11 @@ public final class YamlReader {
     private static final int MOST_IN_ALIASES = 4_000_000;
     private static final int DEEPEST = 50;
 
-    /** The parser's own limit of 50 aliases is too low for a file of many jobs. */
-    private static final LoadSettings SETTINGS =
-            LoadSettings.builder().setMaxAliasesForCollections(LONGEST_TEXT).build();
+    /** The parser's own limit of 50 aliases is too low for a file of many jobs. This class refuses a key that is no text, in its own words. */
+    private static final LoadSettings SETTINGS = LoadSettings.builder()
+            .setMaxAliasesForCollections(LONGEST_TEXT)
+            .setAllowNonScalarKeys(true)
+            .build();
 
     private static final String YAML = "YAML";
     /** The texts that mean null in YAML. */

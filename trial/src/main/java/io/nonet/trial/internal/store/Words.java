@@ -71,7 +71,9 @@ final class Words {
     static Optional<String> inYaml(String text, String... keys) {
         Optional<Node> node;
         try {
-            node = new Compose(LoadSettings.builder().build()).composeString(text);
+            node = new Compose(
+                            LoadSettings.builder().setAllowNonScalarKeys(true).build())
+                    .composeString(text);
         } catch (YamlEngineException quotesTheText) {
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a group does when its client is out of reach, on each side of Nomad's changes. */
 class DisconnectTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'Count':1                                           | 1.7.7  | 0 | false | set stop_after_client_disconnect =
             'Count':1                                           | 1.8.0  | 0 | false | set disconnect { stop_on_client_after =
             'StopAfterClientDisconnect':7                       | 1.9.7  | 7 | false | did not stop

@@ -41,7 +41,7 @@ class SettingsAdviceTest {
 
     /** Symptoms, extra JSON of the group, and the expected advice. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             DRAINED_CLIENT    | 3 | false | true  | 2 | false |     |                                               | shutdown_delay
             DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1000000000                             |
             DRAINED_CLIENT    | 0 | false | true  | 2 | false | web |                                               |

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EdgeRouteTest {
     /** In the tags, {@code ~} stands for the prefix of routers. */
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = ';', textBlock = """
         TRAEFIK # traefik.enable=true                                          # http://web/health
         TRAEFIK # ~a.rule=Host(`a.org`) || Host(`b.org`) && Path(`/b`)         # http://a.org/health
         TRAEFIK # ~a.rule=Host(`a.org`) && !PathPrefix(`/admin`)               # http://a.org/health
@@ -66,7 +66,7 @@ class EdgeRouteTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = ';', textBlock = """
         traefik.http.routers.a.rule=Host(`${attr.unique.hostname}.a.org`) # true
         traefik.http.routers.a-${node.unique.name}.rule=Host(`a.org`)     # true
         urlprefix-/a-${NOMAD_ALLOC_INDEX}                                 # true

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TaggedRequestTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = ';', textBlock = """
         traefik.enable=true                                                     # http://web/
         traefik.http.routers.a.rule=Host(`a.org`) && PathPrefix(`/api`)         # http://a.org/api
         traefik.http.routers.a.rule=Host(`a.org`);traefik.http.routers.a.tls    # http://a.org/
