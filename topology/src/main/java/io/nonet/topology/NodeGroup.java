@@ -140,7 +140,7 @@ public final class NodeGroup {
     }
 
     private NodeGroup checked() {
-        var unused = settings();
+        var _ = settings();
         return this;
     }
 

@@ -279,7 +279,7 @@ public final class TopologyBuilder {
     public TopologyBuilder namePrefix(Role role, String prefix) {
         TopologyRules.requireLabel(NODE_NAMES + role.label(), prefix, TopologyRules.LONGEST_NAME);
         prefixes.put(role, prefix);
-        names.computeIfPresent(role, (unused, old) -> numbered(role, old.size()));
+        names.computeIfPresent(role, (_, old) -> numbered(role, old.size()));
         return this;
     }
 

@@ -34,7 +34,7 @@ final class GroupsReader {
                     NodeGroup group = NodeGroup.named(name);
                     yaml.mapping(keys(group)).read(key, value);
                     // Whether its keys fit together.
-                    var unused = group.nodes();
+                    var _ = group.nodes();
                     groups.put(key, group);
                     if (groups.size() > MOST_GROUPS) {
                         throw new TopologyException(key, "at most " + MOST_GROUPS + " groups", "more");

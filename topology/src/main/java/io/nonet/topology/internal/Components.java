@@ -4,6 +4,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class Components {
         }
         Map<String, String> joined = new TreeMap<>();
         rules.forEach((token, lines) -> joined.put(token, String.join("\n", lines) + "\n"));
-        return joined;
+        return Collections.unmodifiableMap(joined);
     }
 
     /** The names of all tokens of a cluster that have a secret. There are none without ACLs and Vault. */

@@ -57,7 +57,7 @@ final class Environments {
                 choices.addAll(inner.isEmpty() ? List.of(choice(folder, common + name, part)) : inner);
             });
         }
-        return choices;
+        return List.copyOf(choices);
     }
 
     private static String common(String one, String other) {

@@ -156,7 +156,7 @@ public final class LikeSummary {
                 .forEach((file, notes) -> {
                     lines.add(file);
                     notes.stream()
-                            .sorted(Comparator.comparing(
+                            .sorted(Comparator.comparingInt(
                                             (Note note) -> note.place().length())
                                     .thenComparing(Note::place))
                             .forEach(note -> lines.add("%5s  %-8s  %s"

@@ -128,7 +128,7 @@ public final class NodeFiles {
 
     /** A JSON file that only root can read. Several components may add to the same one. */
     ObjectNode configuration(String path) {
-        return configurations.computeIfAbsent(path, unused -> JsonNodeFactory.instance.objectNode());
+        return configurations.computeIfAbsent(path, _ -> JsonNodeFactory.instance.objectNode());
     }
 
     void file(String path, String content, int mode) {

@@ -212,7 +212,8 @@ public final class TextCheck {
                                 || (agent == Agent.NOMAD
                                         && hit.piece.setting().path().stream().anyMatch(key::equalsIgnoreCase)))
                         .min(Comparator.comparing((Hit hit) -> isKnown(hit.piece.setting()))
-                                .thenComparing(hit -> hit.piece.setting().path().size()))
+                                .thenComparingInt(
+                                        hit -> hit.piece.setting().path().size()))
                         .stream())
                 .distinct()
                 .toList();

@@ -204,7 +204,7 @@ public final class AgentTexts {
                         scope));
             }
         }
-        return fillings;
+        return List.copyOf(fillings);
     }
 
     private Language languageOf(String file) {

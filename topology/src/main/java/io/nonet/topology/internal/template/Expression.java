@@ -320,30 +320,26 @@ final class Expression {
         if (word.matches(isJinja ? "[Nn]one" : "null")) {
             return NullNode.getInstance();
         }
-        switch (word) {
+        return switch (word) {
             case "(" -> {
                 JsonNode inner = choice();
                 // Else it is a tuple, which is printed unlike a list.
                 require(skip(")"));
-                return inner;
+                yield inner;
             }
-            case "[" -> {
-                return collection(Values.list(items("]")));
-            }
-            case "{" -> {
-                return collection(map());
-            }
+            case "[" -> collection(Values.list(items("]")));
+            case "{" -> collection(map());
             default -> {
                 require(word.matches("[A-Za-z_].*"));
                 if (!skip("(")) {
-                    return scope.get(word);
+                    yield scope.get(word);
                 }
                 if (!isJinja && word.equals("templatefile")) {
-                    return limited(Template.file(items(")"), scope));
+                    yield limited(Template.file(items(")"), scope));
                 }
-                return limited(isJinja ? arguments(unknown()).function(word) : call(word, items(")")));
+                yield limited(isJinja ? arguments(unknown()).function(word) : call(word, items(")")));
             }
-        }
+        };
     }
 
     /** Some of Ansible's filters refuse a list or a map with an undefined element. */

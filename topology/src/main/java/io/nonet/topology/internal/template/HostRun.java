@@ -348,7 +348,7 @@ final class HostRun {
             ObjectNode own = Values.map().set(control.path("loop_var").asText("item"), item);
             rounds.add(place.withParameters(own.put(control.path("index_var").asText(), rounds.size())));
         });
-        return rounds;
+        return List.copyOf(rounds);
     }
 
     /** The missing variables that decide whether a task runs. Empty if it does not. */

@@ -67,8 +67,8 @@ public record TemplateUse(String module, List<String> roots, String block, Strin
                 .filter(use -> use.fits(template))
                 .min(Comparator.comparing(
                                 (TemplateUse use) -> use.relativePath().contains("${"))
-                        .thenComparing(use -> -use.module.length())
-                        .thenComparing(use -> -use.ending().length()));
+                        .thenComparingInt(use -> -use.module.length())
+                        .thenComparingInt(use -> -use.ending().length()));
     }
 
     /** That one, and then the others that name it. Those of one block get numbers. */
