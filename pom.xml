@@ -561,18 +561,31 @@
                 <executions>
                     <execution>
                         <id>versions</id>
+                        <inherited>false</inherited>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                    <message>Nonet needs Maven 3.10 or newer, found ${maven.version}. Run ./mvnw, which downloads it.</message>
+                                </requireMavenVersion>
+                                <requireJavaVersion>
+                                    <version>[25,)</version>
+                                    <message>Nonet needs JDK 25 or newer, found ${java.version}. Install it, or correct JAVA_HOME.</message>
+                                </requireJavaVersion>
+                            </rules>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>one-version-of-each-library</id>
                         <goals>
                             <goal>enforce</goal>
                         </goals>
                         <configuration>
                             <skip>${skipChecks}</skip>
                             <rules>
-                                <requireMavenVersion>
-                                    <version>[3.10,)</version>
-                                </requireMavenVersion>
-                                <requireJavaVersion>
-                                    <version>[25,)</version>
-                                </requireJavaVersion>
                                 <dependencyConvergence />
                             </rules>
                         </configuration>
@@ -812,7 +825,7 @@
                 <configuration>
                     <doclint>none</doclint>
                     <detectOfflineLinks>false</detectOfflineLinks>
-                    <!-- Not left out: the javadoc of Java 17 crashes on a record with a component from such a package. -->
+                    <!-- Not left out, since some public records have a component from such a package. -->
                     <groups>
                         <group>
                             <title>Not part of the API</title>
