@@ -55,6 +55,8 @@ final class MySql implements Protocol {
         settings.setProperty("password", login.password());
         settings.setProperty("socketFactory", SessionSocket.Sockets.class.getName());
         settings.setProperty("connectTimeout", "0");
+        // The driver's default is to verify a certificate, which a job's server need not have.
+        settings.setProperty("sslMode", "disable");
         // MySQL's caching_sha2_password needs the server's key where there is no TLS.
         settings.setProperty("allowPublicKeyRetrieval", "true");
         settings.setProperty("allowLocalInfile", "false");
