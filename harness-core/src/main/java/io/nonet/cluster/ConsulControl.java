@@ -150,11 +150,11 @@ record ConsulControl(Cluster cluster) implements AgentControl {
     @Override
     public List<Readiness.Condition> conditions() {
         if (ClusterCredentials.of(cluster).hasVerbatimFiles()) {
-            return List.of(() -> Readiness.gossipProblems(AgentSystem.consul(cluster)), this::keyValueProblems);
+            return List.of(new Readiness.AllMembersAlive(AgentSystem.consul(cluster)), this::keyValueProblems);
         }
         return List.of(
                 this::tokenProblems,
-                () -> Readiness.gossipProblems(AgentSystem.consul(cluster)),
+                new Readiness.AllMembersAlive(AgentSystem.consul(cluster)),
                 this::keyValueProblems,
                 this::meshProblems);
     }

@@ -116,6 +116,14 @@ public final class Readiness {
         List<String> problems();
     }
 
+    /** Each agent of a system sees exactly its members alive. */
+    record AllMembersAlive(AgentSystem system) implements Condition {
+        @Override
+        public List<String> problems() {
+            return gossipProblems(system);
+        }
+    }
+
     /**
      * Runs all checks once. Returns those that fail, each with the value seen; empty if the cluster is ready.
      *
@@ -185,8 +193,8 @@ public final class Readiness {
 
     /**
      * Waits until the cluster is ready again, but leaves it to itself for half of the limit. Nonet repairs it sooner only where waiting is known
-     * to be of no use: gossip keeps showing a member as leaving, or {@code drain_on_shutdown} has left a client ineligible. It warns when
-     * it helps. After {@link Cluster#disableRepair} it never repairs, and gives up early on what is {@link #halted} or ineligible.
+     * to be of no use: all else works, but gossip keeps showing a member as leaving, or {@code drain_on_shutdown} has left a client ineligible.
+     * It warns when it helps. After {@link Cluster#disableRepair} it never repairs, and gives up early on what is {@link #halted} or ineligible.
      *
      * @param limit at least two minutes, since gossip calls a lost member only every 30 s
      * @return how long the cluster took by itself; empty if it was repaired
@@ -200,7 +208,7 @@ public final class Readiness {
     }
 
     private void recover(Duration limit, Duration gracePeriod) {
-        RecoveryRepair repair = new RecoveryRepair(cluster, gracePeriod);
+        RecoveryRepair repair = new RecoveryRepair(cluster, gracePeriod, this::isReadyButForGossip);
         long start = cluster.timeline().nanos();
         List<String> hopeless = new ArrayList<>();
         awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, () -> {
@@ -217,6 +225,10 @@ public final class Readiness {
             // The wait has passed over a problem, which may be such a client.
             repair.endShutdownDrains();
         }
+    }
+
+    private boolean isReadyButForGossip() {
+        return firstFailing(stages).keySet().stream().allMatch(AllMembersAlive.class::isInstance);
     }
 
     /** Whether running agents have lost each other in gossip, which the joins of {@link #recover} put right. */
@@ -276,7 +288,7 @@ public final class Readiness {
             return;
         }
         AgentSystem consul = AgentSystem.consul(cluster);
-        List<Condition> gossip = List.of(() -> gossipProblems(consul));
+        List<Condition> gossip = List.of(new AllMembersAlive(consul));
         await(
                 limit,
                 List.of(gossip),
@@ -398,7 +410,7 @@ public final class Readiness {
                     : cluster.nomad(leader).operator().autopilotHealth();
             return autopilotProblems(system.agent().title(), system.servers(), health, any -> false);
         };
-        return messages(failing(List.of(votes, () -> gossipProblems(system))));
+        return messages(failing(List.of(votes, new AllMembersAlive(system))));
     }
 
     private boolean counts(String problem) {

@@ -13,24 +13,29 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Repairs a cluster that does not become ready by itself, during one wait for it: it makes lost agents rejoin, and drained clients
  * eligible. Each intervention is recorded as a {@link Repair}. Call {@link #run} every few seconds. Not thread-safe.
  */
 final class RecoveryRepair implements Runnable {
+    private static final String SHOWN_AS_LEAVING =
+            "gossip keeps showing a member as leaving, as it may after a short partition";
 
     private final Cluster cluster;
     private final Duration gracePeriod;
+    private final BooleanSupplier isReadyButForGossip;
     private final long start;
     private final Set<String> ineligible = new HashSet<>();
     private long lastHopeful;
     private boolean joins;
 
-    /** @param gracePeriod for how long gossip is left to itself, unless it is stuck */
-    RecoveryRepair(Cluster cluster, Duration gracePeriod) {
+    /** @param gracePeriod for how long gossip is left to itself, unless it is stuck in a cluster that is otherwise ready */
+    RecoveryRepair(Cluster cluster, Duration gracePeriod, BooleanSupplier isReadyButForGossip) {
         this.cluster = cluster;
         this.gracePeriod = gracePeriod;
+        this.isReadyButForGossip = isReadyButForGossip;
         this.start = cluster.timeline().nanos();
         this.lastHopeful = start;
         this.joins = gracePeriod.isZero();
@@ -47,11 +52,12 @@ final class RecoveryRepair implements Runnable {
                 .map(Gossip::of)
                 .filter(gossip -> !gossip.lost().isEmpty())
                 .toList();
-        if (broken.isEmpty() || !broken.stream().allMatch(Gossip::missesOnlyLeaving)) {
+        boolean missesOnlyLeaving = !broken.isEmpty() && broken.stream().allMatch(Gossip::missesOnlyLeaving);
+        if (!missesOnlyLeaving) {
             lastHopeful = cluster.timeline().nanos();
         }
         for (Gossip gossip : broken) {
-            joins = joins || giveUpOn(gossip);
+            joins = joins || giveUpOn(gossip, missesOnlyLeaving);
             if (joins) {
                 Repair.perform(
                         cluster.timeline(),
@@ -62,24 +68,32 @@ final class RecoveryRepair implements Runnable {
         }
     }
 
-    /** Whether to wait no longer. Warns if so. */
-    private boolean giveUpOn(Gossip gossip) {
-        boolean isStuck = cluster.timeline().since(lastHopeful).compareTo(AgentTimers.LONGEST_LEAVE) > 0;
+    /**
+     * Whether to wait no longer. Warns if so.
+     *
+     * <p>Agents still probe a member that they show as leaving, and gossip with it. So a cluster that lacks nothing else has recovered by
+     * itself, and the join only corrects that status. Any other join is a gap, such as one for a server that stays out of Raft.
+     */
+    private boolean giveUpOn(Gossip gossip, boolean missesOnlyLeaving) {
+        String system = gossip.system().agent().title();
         Duration waited = cluster.timeline().since(start);
-        if (!isStuck && waited.compareTo(gracePeriod) < 0) {
-            return false;
+        boolean isLate = waited.compareTo(gracePeriod) >= 0;
+        boolean isStuck = cluster.timeline().since(lastHopeful).compareTo(AgentTimers.LONGEST_LEAVE) > 0;
+        if (missesOnlyLeaving && (isStuck || isLate) && isReadyButForGossip.getAsBoolean()) {
+            Notes.incident(cluster.timeline(), system + " works again by itself, but " + SHOWN_AS_LEAVING + ".");
+            return true;
         }
-        Notes.add(
-                cluster.timeline(),
-                NoteType.NEEDED_HELP,
-                "%s did not heal by itself within %d s: %s."
-                        .formatted(
-                                gossip.system().agent().title(),
-                                waited.toSeconds(),
-                                isStuck
-                                        ? "gossip keeps showing a member as leaving, as it may after a short partition"
-                                        : gossip.lostInWords() + " miss each other in gossip"));
-        return true;
+        if (isLate) {
+            Notes.add(
+                    cluster.timeline(),
+                    NoteType.NEEDED_HELP,
+                    "%s did not heal by itself within %d s: %s."
+                            .formatted(
+                                    system,
+                                    waited.toSeconds(),
+                                    isStuck ? SHOWN_AS_LEAVING : gossip.lostInWords() + " miss each other in gossip"));
+        }
+        return isLate;
     }
 
     /** Makes those clients eligible that {@code drain_on_shutdown} has drained. Nomad 1.6 leaves that to the operator. */

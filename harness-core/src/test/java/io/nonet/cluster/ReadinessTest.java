@@ -11,6 +11,8 @@ import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.NoteType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -176,19 +179,32 @@ class ReadinessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FAILED, 59, false", "FAILED, 60, true", "LEAVING, 15, false", "LEAVING, 16, true", "ALIVE, 99, false"})
-    void helpsOnlyOnceGossipHasHadItsTimeOrIsStuck(MemberStatus status, int seconds, boolean helps) {
+    @CsvSource({
+        "FAILED, true, 59,",
+        "FAILED, true, 60, NEEDED_HELP",
+        "LEFT, true, 60, NEEDED_HELP",
+        "LEAVING, true, 15,",
+        "LEAVING, true, 16, INCIDENT",
+        "LEAVING, true, 60, INCIDENT",
+        "LEAVING, false, 59,",
+        "LEAVING, false, 60, NEEDED_HELP",
+        "ALIVE, true, 99,"
+    })
+    void aJoinIsAGapUnlessItOnlyCorrectsAStatusInAClusterThatWorks(
+            MemberStatus status, boolean worksOtherwise, int seconds, NoteType note) {
         AtomicLong nanos = new AtomicLong();
         ClusterParts.of(cluster).recordOn(new Timeline(Clock.systemUTC(), nanos::get));
         seen = Map.of("consul-0", ALL, "consul-1", ALL, "consul-2", ALL);
         lastSeenByFirst = status;
-        RecoveryRepair help = new RecoveryRepair(cluster, Duration.ofMinutes(1));
+        RecoveryRepair help = new RecoveryRepair(cluster, Duration.ofMinutes(1), () -> worksOtherwise);
 
         nanos.set(Duration.ofSeconds(seconds).toNanos());
         help.rejoin(List.of(system));
 
-        assertThat(joined.contains("consul-2>consul-0")).isEqualTo(helps);
-        assertThat(Repair.wasPerformedSince(cluster.timeline(), 0)).isEqualTo(helps);
+        assertThat(joined.contains("consul-2>consul-0")).isEqualTo(note != null);
+        assertThat(Repair.wasPerformedSince(cluster.timeline(), 0)).isEqualTo(note != null);
+        assertThat(Notes.since(cluster.timeline(), 0).stream().map(found -> NoteType.of(found.id())))
+                .containsExactlyElementsOf(Stream.ofNullable(note).toList());
     }
 
     @Test
@@ -204,7 +220,7 @@ class ReadinessTest {
     void withoutRepairNobodyJoinsAndTheRunSaysSoOnce() {
         seen = Map.of("consul-0", List.of("consul-0"), "consul-1", ALL, "consul-2", ALL);
         cluster.disableRepair();
-        RecoveryRepair help = new RecoveryRepair(cluster, Duration.ZERO);
+        RecoveryRepair help = new RecoveryRepair(cluster, Duration.ZERO, () -> true);
 
         help.rejoin(List.of(system));
         help.rejoin(List.of(system));

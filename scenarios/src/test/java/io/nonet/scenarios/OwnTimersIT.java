@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
+import io.nonet.observe.internal.NoteType;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -30,6 +33,7 @@ class OwnTimersIT {
             leave_on_terminate = true
             performance { raft_multiplier = 3 }
             autopilot { server_stabilization_time = "4s" }
+            gossip_lan { suspicion_mult = 30 }
             """;
 
     private static final String NOMAD = """
@@ -69,6 +73,32 @@ class OwnTimersIT {
             assertThat(consul.timers().stabilization()).hasSeconds(4);
         }
         assertThat(Readiness.of(cluster).heal(READY_AGAIN)).isPresent();
+    }
+
+    /** The member misses the news that it leaves, and so never refutes it. The long suspicion keeps it from failing meanwhile. */
+    @Test
+    void aMemberThatIsOnlyShownAsLeavingIsNoGap(Cluster cluster) {
+        AgentSystem consul = AgentSystem.consul(cluster);
+        NodeSpec leader = consul.leader();
+        NodeSpec cutOff = consul.follower().orElseThrow();
+        long start = cluster.timeline().nanos();
+        try (var _ = Chaos.on(cluster).isolate(cutOff)) {
+            cluster.shell(leader).run("consul force-leave " + cutOff.name());
+            for (NodeSpec server : consul.servers()) {
+                Polling.await("the end of the news on " + server.name(), READY_AGAIN)
+                        .untilAsserted(() -> assertThat(cluster.shell(server).run("consul info"))
+                                .doesNotContainPattern("intent_queue = [1-9]"));
+            }
+        }
+
+        assertThat(Readiness.of(cluster).heal(READY_AGAIN))
+                .as("the time without a join")
+                .isEmpty();
+
+        assertThat(Notes.since(cluster.timeline(), start))
+                .extracting(note -> NoteType.of(note.id()))
+                .containsExactly(NoteType.INCIDENT);
+        assertThat(consul.members(leader)).allMatch(Member::isAlive);
     }
 
     @Test
