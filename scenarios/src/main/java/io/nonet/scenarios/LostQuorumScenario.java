@@ -106,14 +106,28 @@ record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory 
         // It only sets the scene for the second fault. Gossip would do this within 30 s.
         Repair.perform(
                 cluster.timeline(),
-                "make " + removed.name() + " join the leader again",
-                () -> system.join(removed, leader));
+                "make " + removed.name() + " join the other servers again",
+                () -> joinOtherServers(raft, removed));
         premise(
                 "the follower is back without a vote",
                 await("a follower without a vote", raft.soon()),
                 () -> assertThat(names(system, system.leader(), server -> !server.voter()))
                         .containsExactly(removed.name()));
         return raft.leader();
+    }
+
+    /** Any of them may lead next, since the return can cause an election, and gossip may take 30 s to tell one that has missed the news. */
+    private void joinOtherServers(RaftSteps raft, NodeSpec returned) {
+        AgentSystem system = raft.system();
+        await("servers that all see " + returned.name(), raft.soon()).untilAsserted(() -> {
+            List<NodeSpec> unaware = without(returned, system.servers()).stream()
+                    .filter(server -> system.members(server).stream()
+                            .noneMatch(
+                                    member -> member.isAlive() && member.name().equals(returned.name())))
+                    .toList();
+            unaware.forEach(server -> system.join(returned, server));
+            assertThat(unaware).isEmpty();
+        });
     }
 
     /**
