@@ -98,7 +98,10 @@ class FaultsIT {
                     .contains("nomad-client-0");
         });
 
-        assertThat(Readiness.of(cluster).heal(Duration.ofSeconds(10))).isPresent();
+        Readiness.of(cluster).recover(Duration.ofSeconds(10));
+
+        assertThat(cluster.consul().catalog().service("nomad-client"))
+                .anyMatch(service -> service.node().equals("nomad-client-0"));
     }
 
     @Test
