@@ -14,10 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Health and failed tasks of a job, by answers of Nomad and Consul. */
+@Execution(ExecutionMode.CONCURRENT)
 class JobHealthTest {
     private static final String ID = TestingJob.FIRST;
     private static final String TERMINATED = """

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Each look at the job takes 7 s on the timeline, and finds the next character of a script, or its last: a digit for the restarts of a running
  * task, {@code -} for one that waits, and {@code x} for a failing check.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class StayingUpTest {
     private static final long SECOND = 1_000_000_000;
 
