@@ -44,15 +44,19 @@ interface BatchWork extends ClusterStory {
         return topology.nomadClients(ShippedJobs.driver(topology));
     }
 
-    /** One of the jobs in this artifact, which may write its marks. */
+    /** One of the jobs in this artifact. It may write its marks, if the cluster has Consul. */
     @Override
     default JobSpec shipped(String job) {
-        return TaskTokens.writing(
-                Marks.Mark.KEYS,
-                ClusterStory.super.shipped(job),
-                cluster().topology(),
-                cluster().consul(),
-                cluster().timeline());
+        JobSpec spec = ClusterStory.super.shipped(job);
+        Topology topology = cluster().topology();
+        return topology.hasConsul()
+                ? TaskTokens.writing(
+                        Marks.Mark.KEYS,
+                        spec,
+                        topology,
+                        cluster().consul(),
+                        cluster().timeline())
+                : spec;
     }
 
     /** One of the jobs in this artifact, whose units of work each take this long. */
