@@ -119,7 +119,7 @@ record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory 
     /** Any of them may lead next, since the return can cause an election, and gossip may take 30 s to tell one that has missed the news. */
     private void joinOtherServers(RaftSteps raft, NodeSpec returned) {
         AgentSystem system = raft.system();
-        await("servers that all see " + returned.name(), raft.soon()).untilAsserted(() -> {
+        premise("the other servers see the follower", await("its return in gossip", raft.soon()), () -> {
             List<NodeSpec> unaware = without(returned, system.servers()).stream()
                     .filter(server -> system.members(server).stream()
                             .noneMatch(
