@@ -49,10 +49,14 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Faults have their effect and can be healed, and a fault without an effect is reported. */
 @NonetTest
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FaultsIT {
     private static final Duration READY_AGAIN = Duration.ofMinutes(2);
     private static final Duration COMMAND = Duration.ofSeconds(10);
@@ -87,8 +91,12 @@ class FaultsIT {
         }
     }
 
-    /** The leader does the same to a server that autopilot has removed. */
+    /**
+     * The leader does the same to a server that autopilot has removed. This test runs first, because a suspicion in gossip outlasts
+     * the fault of another test, and may then need a join.
+     */
     @Test
+    @Order(1)
     void aWaitGivesAnAgentTheTimeToRestoreItsNodeInTheCatalog() {
         Awaitility.await("the catalog lacks a node").atMost(READY_AGAIN).untilAsserted(() -> {
             cluster.consul().catalog().deregister("nomad-client-0");
@@ -98,7 +106,9 @@ class FaultsIT {
                     .contains("nomad-client-0");
         });
 
-        Readiness.of(cluster).recover(Duration.ofSeconds(10));
+        assertThat(Readiness.of(cluster).heal(Duration.ofSeconds(10)))
+                .as("the time without any help")
+                .isPresent();
 
         assertThat(cluster.consul().catalog().service("nomad-client"))
                 .anyMatch(service -> service.node().equals("nomad-client-0"));
