@@ -51,7 +51,19 @@ class DashboardIT {
                 nomad-clients: 2
                 drivers: [raw_exec]
                 """);
-        up = TestingCommand.start(folder, "up", "--name", NAME, "--config", "small.yaml", "--dashboard");
+        // The server that a test cuts off may be the leader, and the next one would wait five minutes for a dead
+        // client.
+        Files.writeString(folder.resolve("failover.hcl"), "server { failover_heartbeat_ttl = \"20s\" }");
+        up = TestingCommand.start(
+                folder,
+                "up",
+                "--name",
+                NAME,
+                "--config",
+                "small.yaml",
+                "--nomad-config",
+                "nomad-server=failover.hcl",
+                "--dashboard");
         page = new DashboardTab(NAME, up.line(ADDRESS, LAUNCHED));
     }
 
