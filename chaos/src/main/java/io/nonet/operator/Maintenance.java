@@ -135,7 +135,7 @@ record Maintenance(Session session) {
             session.listener().step("stopping " + Words.count(up.size(), "machine") + " ...");
         }
         Parallel.forEach(up, this::stop);
-        // A container whose power was cut is only paused.
+        // The container of a machine whose power was cut still runs.
         Parallel.forEach(Machine.allOff(cluster()), Machine::powerOff);
         result("Stopped cluster " + cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
     }

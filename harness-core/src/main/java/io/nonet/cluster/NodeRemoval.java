@@ -120,7 +120,7 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
             new Procedure(cluster).step("switch " + node.name() + " off", machine::powerOff);
             cluster.timeline().record(new Observation.NodeState(node.name(), Optional.empty(), Observation.State.DOWN));
         });
-        // A container whose power was cut is only paused.
+        // The container of a machine whose power was cut still runs.
         Machine.find(cluster, node).ifPresent(Machine::powerOff);
     }
 

@@ -31,6 +31,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;
@@ -47,6 +48,9 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -332,6 +336,38 @@ class FaultsIT {
         assertThat(healed.leftovers())
                 .containsExactlyInAnyOrder(
                         "consul-0/consul was frozen", "nomad-server-0/nomad was down", "consul-1 was off");
+    }
+
+    /** Each round gives a command another chance to begin at the very moment of the cut. */
+    @Test
+    void aPowerCutEndsCommandsThatAreJustBeginning() {
+        Machine machine = Machine.of(cluster, "nomad-client-0");
+        for (int round = 0; round < 3; round++) {
+            var begun = new AtomicInteger();
+            List<CompletableFuture<Void>> callers = Stream.generate(() -> CompletableFuture.runAsync(
+                            () -> runUntilRefused(machine, begun), Thread.ofVirtual()::start))
+                    .limit(6)
+                    .toList();
+            Awaitility.await("commands").atMost(COMMAND).until(() -> begun.get() > callers.size());
+
+            machine.cutPower(List.of("true"));
+
+            assertThat(callers).allSatisfy(caller -> assertThat(caller).succeedsWithin(COMMAND));
+            assertThat(machine.isUp()).isFalse();
+            assertThatThrownBy(() -> machine.exec(COMMAND, List.of("true"))).isInstanceOf(MachineException.class);
+            machine.powerOn();
+            assertThat(machine.isUp()).isTrue();
+        }
+    }
+
+    private static void runUntilRefused(Machine machine, AtomicInteger begun) {
+        assertThatThrownBy(() -> {
+                    while (true) {
+                        begun.incrementAndGet();
+                        machine.exec(READY_AGAIN, List.of("true"));
+                    }
+                })
+                .isInstanceOf(MachineException.class);
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.tools.tar.TarInputStream;
 
@@ -117,7 +118,11 @@ record DockerMachine(
     public ExecResult exec(Duration limit, List<String> command) {
         String quoted = "'" + String.join(" ", command) + "'";
         HostSpeed known = hostSpeed();
+        String down = "cannot run " + command.getFirst() + ": the machine is down";
         try {
+            if (inspect().filter(this::isMarkedOff).isPresent()) {
+                throw new MachineException(node.name(), down);
+            }
             String exec = docker.execCreateCmd(id)
                     .withCmd(command.toArray(new String[0]))
                     .withAttachStdout(true)
@@ -142,7 +147,7 @@ record DockerMachine(
             }
         } catch (ConflictException e) {
             // Docker's answer 409: the container is not running.
-            throw new MachineException(node.name(), "cannot run " + command.get(0) + ": the machine is down", e);
+            throw new MachineException(node.name(), down, e);
         } catch (DockerException | EnvironmentUnusableException | IOException e) {
             throw new MachineException(node.name(), "cannot run " + quoted + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -239,22 +244,45 @@ record DockerMachine(
 
     @Override
     public boolean isUp() {
-        return state().filter(
-                        state -> Boolean.TRUE.equals(state.getRunning()) && !Boolean.TRUE.equals(state.getPaused()))
+        return inspect()
+                .filter(container -> !isMarkedOff(container))
+                .map(InspectContainerResponse::getState)
+                .filter(state -> Boolean.TRUE.equals(state.getRunning()) && !Boolean.TRUE.equals(state.getPaused()))
                 .isPresent();
     }
 
     /** Whether the container runs. That also holds after {@link #cutPower}. */
     private boolean hasRunningContainer() {
-        return state().filter(state -> Boolean.TRUE.equals(state.getRunning())).isPresent();
+        return inspect()
+                .filter(container -> Boolean.TRUE.equals(container.getState().getRunning()))
+                .isPresent();
+    }
+
+    /** Ends the container's name after {@link #cutPower}. It has part of the id, so that no node's own name ends with it. */
+    private String offMark() {
+        return "-off-" + id.substring(0, 12);
+    }
+
+    private boolean isMarkedOff(InspectContainerResponse container) {
+        return container.getName().endsWith(offMark());
+    }
+
+    private void rename(UnaryOperator<String> change) {
+        inspect().map(InspectContainerResponse::getName).ifPresent(name -> {
+            String changed = change.apply(name);
+            if (!changed.equals(name)) {
+                // The engine shows a name after a slash.
+                docker.renameContainerCmd(id).withName(changed.substring(1)).exec();
+            }
+        });
     }
 
     /** Empty if the container is gone. */
-    private Optional<InspectContainerResponse.ContainerState> state() {
+    private Optional<InspectContainerResponse> inspect() {
         try {
             InspectContainerResponse container = docker.inspectContainerCmd(id).exec();
             ports.set(ports(container));
-            return Optional.of(container.getState());
+            return Optional.of(container);
         } catch (NotFoundException e) {
             return Optional.empty();
         }
@@ -269,6 +297,7 @@ record DockerMachine(
                         .start()
                         .awaitCompletion(hostSpeed().stretch(LIMIT).toSeconds(), TimeUnit.SECONDS);
             }
+            rename(name -> name.replace(offMark(), ""));
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -283,7 +312,11 @@ record DockerMachine(
         }
     }
 
-    /** The engine ends all connections through the ports of a container that stops. So the emptied container stays, and is paused. */
+    /**
+     * The engine ends all connections through the ports of a container that stops. So the emptied container keeps running, and its name
+     * tells every process that the machine is off. It must not be paused: that also freezes a {@code docker exec} that is just beginning,
+     * and then the engine can neither resume nor remove the container.
+     */
     @Override
     public Optional<String> cutPower(List<String> lastLook) {
         String published = requireNonNull(ports.get()).keySet().stream()
@@ -297,7 +330,7 @@ record DockerMachine(
             throw new MachineException(node.name(), "cannot be powered off: nft " + cut.ending());
         }
         try {
-            docker.pauseContainerCmd(id).exec();
+            rename(name -> name + offMark());
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
         }
@@ -307,7 +340,7 @@ record DockerMachine(
     @Override
     public void powerOn() {
         try {
-            // The process that has cut its power may have been killed before it paused the container.
+            // The process that has cut its power may have been killed before it renamed the container.
             if (!isUp() || exec(LIMIT, List.of("nft", "list table " + SILENCE)).succeeded()) {
                 powerOff();
                 docker.startContainerCmd(id).exec();
