@@ -94,10 +94,9 @@ record BatchScenario(Cluster cluster, Story story) implements BatchWork {
                 "wait until " + RUNS + " runs of the periodic job are done",
                 await("runs of the periodic job", SOON.multipliedBy(2)),
                 () -> assertThat(marks().timesDone(Set.of())).hasSizeGreaterThanOrEqualTo(RUNS));
-        step("stop the job", () -> cluster.nomad().jobs().stop(periodic.id(), false));
-        children(periodic.id()).forEach(child -> awaitEnded(child.id(), KNOWN));
-        Set<String> children =
-                children(periodic.id()).stream().map(BatchWork::unitOfRun).collect(toSet());
+        Set<String> children = stopAndAwaitRuns(periodic, KNOWN).stream()
+                .map(BatchWork::unitOfRun)
+                .collect(toSet());
         check(
                 "no two runs overlapped",
                 () -> assertThat(marks().maxConcurrent()).isEqualTo(1));

@@ -98,6 +98,21 @@ interface BatchWork extends ClusterStory {
                         .hasValue("dead"));
     }
 
+    /** Stops a periodic job, and returns its runs once all have ended. */
+    default List<JobStub> stopAndAwaitRuns(RunningJob periodic, Duration limit) {
+        step("stop the job", () -> cluster().nomad().jobs().stop(periodic.id(), false));
+        // A run that was due at that moment may be registered after Nomad has answered.
+        Duration lateLaunch = Duration.ofSeconds(2);
+        step(
+                "wait until its runs have ended",
+                await("end of the runs of job " + periodic.id(), limit.plus(lateLaunch))
+                        .during(lateLaunch),
+                () -> assertThat(children(periodic.id()))
+                        .extracting(JobStub::status)
+                        .containsOnly("dead"));
+        return children(periodic.id());
+    }
+
     /** The jobs that Nomad launched from a parameterized or periodic one. */
     default List<JobStub> children(String id) {
         return cluster().nomad().jobs().list(id + "/");

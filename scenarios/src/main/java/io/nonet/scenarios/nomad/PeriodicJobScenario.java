@@ -57,11 +57,9 @@ record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
             check("the new leader goes on with the schedule", () -> awaitLaunches(nomad, job, 3, SOON));
         }
         awaitReady();
-        step("stop the job", () -> cluster.nomad().jobs().stop(job.id(), false));
 
-        List<JobStub> launches = children(job.id());
         // A client that was connected to the killed server may get its work late.
-        launches.forEach(launch -> awaitEnded(launch.id(), WorkloadSteps.GET_HEALTHY.plus(KNOWN)));
+        List<JobStub> launches = stopAndAwaitRuns(job, WorkloadSteps.GET_HEALTHY.plus(KNOWN));
         checkEachRanOnce(launches.stream().map(BatchWork::unitOfRun).toList());
         check(
                 "no launch was repeated",
