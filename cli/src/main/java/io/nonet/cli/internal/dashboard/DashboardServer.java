@@ -161,6 +161,7 @@ final class DashboardServer implements AutoCloseable {
         headers(exchange, "text/event-stream");
         exchange.sendResponseHeaders(200, 0);
         try (OutputStream out = exchange.getResponseBody()) {
+            out.flush();
             long known = 0;
             while (!Thread.currentThread().isInterrupted()) {
                 DashboardState.Snapshot latest = state.awaitNewer(known, KEEP_ALIVE_SECONDS);

@@ -82,8 +82,6 @@ class DashboardServerTest {
 
     @Test
     void acceptsTheToken() throws IOException {
-        // The server sends the headers only with its first line.
-        state.set("{}");
         String events = "/events?token=" + token;
         String local = "localhost:" + address.getPort();
         assertThat(status(events, address.getAuthority(), "")).startsWith("HTTP/1.1 200");
