@@ -68,7 +68,9 @@ class RehearsedSecurityIT {
     @Test
     void denyingWithoutTokensIsToldWithTheAgentsOwnErrors() throws Exception {
         assertThat(rehearse(ExitCode.FAILED, ACLS.get(1), Map.of("consul", DENY.formatted(""))))
-                .contains("NXDOMAIN", "blocked by ACLs", "acl.default_policy")
+                .contains("NXDOMAIN", "acl.default_policy")
+                // Consul words a denial in both ways. Nonet quotes the most frequent errors, and those vary.
+                .containsPattern("Consul on \\S+ logs: agent((?! Consul on ).)*(blocked by ACLs|Permission denied)")
                 .doesNotContain("nonet-");
     }
 
