@@ -18,6 +18,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.TokenNames;
 import java.net.URI;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -126,11 +128,26 @@ record NomadControl(Cluster cluster) implements AgentControl {
         Parallel.map(
                 topology.nomadClients(),
                 client -> cluster.nomad(client).stale().status().leader());
+        if (VersionFacts.RESTARTED_CLIENT_INITIALIZES.holdsIn(topology)) {
+            List<String> unregistered = topology.nomadClients().stream()
+                    .filter(client -> !hasRegistered(client))
+                    .map(client -> client.name() + ": its Nomad client has not registered since its start")
+                    .toList();
+            if (!unregistered.isEmpty()) {
+                return unregistered;
+            }
+        }
         List<NodeStub> registered = cluster.nomad().nodes().list();
         List<String> drained = ClusterDirectory.of(cluster).readDrained();
         return topology.nomadClients().stream()
                 .flatMap(client -> registrationProblems(topology, client, registered, drained).stream())
                 .toList();
+    }
+
+    /** A client learns the interval of its heartbeats from the answer to its registration. */
+    private boolean hasRegistered(NodeSpec client) {
+        Map<String, String> stats = cluster.nomad(client).agent().self().stats().getOrDefault("client", Map.of());
+        return !"0s".equals(stats.get("heartbeat_ttl"));
     }
 
     /** Whether one of the {@link #registrationProblems} is only that a client takes no tasks. */

@@ -48,6 +48,12 @@ public final class VersionFacts {
             "takes running tasks' access to /dev away whenever another task starts or ends",
             "v1.5.7:CHANGELOG.md",
             "warns on a host with cgroup v2");
+    public static final VersionFact RESTARTED_CLIENT_INITIALIZES = change(
+            NOMAD,
+            "< 1.4.5",
+            "shows a restarted client as ready until it registers again, and then as initializing for up to 10 s",
+            "v1.4.3:nomad/node_endpoint.go",
+            "takes a client as ready only after it has registered");
     public static final VersionFact DATACENTER_WILDCARDS = change(
             NOMAD,
             ">= 1.5",
@@ -307,6 +313,7 @@ public final class VersionFacts {
                     "< 1.4",
                     "does not support Nomad variables, which Nonet resets between tests",
                     "v1.4.0:CHANGELOG.md"),
+            RESTARTED_CLIENT_INITIALIZES,
             LOSES_DEVICES,
             HOST_NETWORK_HIDES_DEFAULT,
             POSTSTOP_GETS_NO_TOKEN,

@@ -21,6 +21,7 @@ class VersionFactsTest {
             SERVERS_FILTER_HEALTH     | 1.19.0              | 1.18.2
             CONSUL_PRE_VOTE           | 1.20.2 2.0.0        | 1.20.1
             LOSES_DEVICES             | 1.4.10 1.5.0 1.5.6  | 1.4.11 1.5.7 1.6.0
+            RESTARTED_CLIENT_INITIALIZES | 1.4.3 1.4.4      | 1.4.5 1.5.0
             DATACENTER_WILDCARDS      | 1.5.0               | 1.4.14
             IGNORES_LOGS_ENABLED      | 1.5.5               | 1.5.4
             NODE_POOLS                | 1.6.0               | 1.5.17
