@@ -1,0 +1,51 @@
+package io.nonet.scenarios;
+
+import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Readiness;
+import io.nonet.junit.NonetExtension;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A restarted client whose first registration finds no leader, in a Nomad that meanwhile shows it as ready. */
+class RestartedClientIT {
+    /** The election takes longer than a registration waits for it. */
+    private static final String NOMAD = """
+            server {
+              enabled = true
+              bootstrap_expect = 1
+              raft_multiplier = 8
+            }
+            client { enabled = true }
+            """;
+
+    @RegisterExtension
+    static final NonetExtension NONET = NonetExtension.builder()
+            .topology(Topology.builder()
+                    .like("own", Map.of("node/nomad.d/nomad.hcl", NOMAD))
+                    .version(Agent.NOMAD, "1.4.3")
+                    .offline(true)
+                    .build())
+            .build();
+
+    @Test
+    void theClusterIsReadyOnlyWithItsNewRegistration(Cluster cluster) {
+        NodeSpec client = cluster.topology().nomadClients().getFirst();
+        NodeStub before = cluster.nomad().nodes().current(client.name()).orElseThrow();
+
+        AgentSystem.nomad(cluster).restart(client);
+        Readiness.of(cluster).await(READY_AGAIN);
+
+        NodeStub after = cluster.nomad().nodes().current(client.name()).orElseThrow();
+        assertThat(after.modifyIndex()).isGreaterThan(before.modifyIndex());
+        assertThat(after.status()).isEqualTo("ready");
+    }
+}
