@@ -129,9 +129,8 @@ record NomadControl(Cluster cluster) implements AgentControl {
                 topology.nomadClients(),
                 client -> cluster.nomad(client).stale().status().leader());
         if (VersionFacts.RESTARTED_CLIENT_INITIALIZES.holdsIn(topology)) {
-            List<String> unregistered = topology.nomadClients().stream()
-                    .filter(client -> !hasRegistered(client))
-                    .map(client -> client.name() + ": its Nomad client has not registered since its start")
+            List<String> unregistered = Parallel.map(topology.nomadClients(), this::missingRegistration).stream()
+                    .flatMap(Optional::stream)
                     .toList();
             if (!unregistered.isEmpty()) {
                 return unregistered;
@@ -145,9 +144,11 @@ record NomadControl(Cluster cluster) implements AgentControl {
     }
 
     /** A client learns the interval of its heartbeats from the answer to its registration. */
-    private boolean hasRegistered(NodeSpec client) {
+    private Optional<String> missingRegistration(NodeSpec client) {
         Map<String, String> stats = cluster.nomad(client).agent().self().stats().getOrDefault("client", Map.of());
-        return !"0s".equals(stats.get("heartbeat_ttl"));
+        return stats.getOrDefault("heartbeat_ttl", "0s").equals("0s")
+                ? Optional.of(client.name() + ": its Nomad client has not registered since its start")
+                : Optional.empty();
     }
 
     /** Whether one of the {@link #registrationProblems} is only that a client takes no tasks. */
