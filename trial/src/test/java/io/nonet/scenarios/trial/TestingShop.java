@@ -13,9 +13,11 @@ import java.util.Optional;
 final class TestingShop {
     /**
      * {@code /health} always succeeds. Other paths fail during the warm-up. {@code /write} appends to a file, {@code /read} tells its size,
-     * and {@code /backend} connects to the next of the addresses that the server read at its start.
+     * and {@code /backend} connects to the next of the addresses that the server read at its start. It reads only from a connection that has
+     * data, since a caller that loses its power never closes its own.
      */
     private static final String SERVER = """
+            use IO::Select;
             use IO::Socket::INET;
             $SIG{PIPE} = 'IGNORE';
             $ready = time + $ENV{WARM_UP};
@@ -23,15 +25,20 @@ final class TestingShop {
             @backends = split ' ', `cat $ENV{NOMAD_TASK_DIR}/backends`;
             sleep $ENV{START_UP};
             $server = IO::Socket::INET->new(LocalPort => $ENV{NOMAD_PORT_http}, Listen => 99, ReuseAddr => 1) or die $!;
-            while ($client = $server->accept) {
-              sysread $client, $_, 9999;
-              $good = m{ /health} || time >= $ready;
-              $good &&= IO::Socket::INET->new(PeerAddr => $backends[$turn++ % @backends], Timeout => 0.2) if m{ /backend};
-              if (m{ /write}) { open F, '>>', $orders; print F 'x'; close F }
-              $count = open(F, '<', $orders) ? read(F, $all, 1e7) : 0;
-              close F;
-              print $client 'HTTP/1.0 ', $good ? 200 : 503, " X\\r\\n\\r\\n", $count;
-              close $client;
+            $open = IO::Select->new($server);
+            while (1) {
+              for $client ($open->can_read) {
+                $open->add(scalar $server->accept), next if $client == $server;
+                $open->remove($client);
+                sysread $client, $_, 9999;
+                $good = m{ /health} || time >= $ready;
+                $good &&= IO::Socket::INET->new(PeerAddr => $backends[$turn++ % @backends], Timeout => 0.2) if m{ /backend};
+                if (m{ /write}) { open F, '>>', $orders; print F 'x'; close F }
+                $count = open(F, '<', $orders) ? read(F, $all, 1e7) : 0;
+                close F;
+                print $client 'HTTP/1.0 ', $good ? 200 : 503, " X\\r\\n\\r\\n", $count;
+                close $client;
+              }
             }
             """;
 
