@@ -71,7 +71,7 @@ eventually("rules are in place", lambda: not client.firewalls.get(firewall_id=fi
 refused(403, client.vpcs.delete, vpc_id=vpc["id"])
 for id in ids:
     client.droplets.destroy(droplet_id=id)
-eventually("no droplet is left", lambda: client.droplets.list()["droplets"] == [])
+eventually("no droplet is left", lambda: not client.droplets.list()["droplets"])
 
 
 def vpc_is_gone():
@@ -87,5 +87,5 @@ client.firewalls.delete(firewall_id=firewall["id"])
 client.ssh_keys.delete(ssh_key_identifier=key["fingerprint"])
 client.tags.delete(tag_id=tag["name"])
 for left in (client.firewalls.list()["firewalls"], client.ssh_keys.list()["ssh_keys"], client.tags.list()["tags"]):
-    assert left == [], left
+    assert not left, left
 print("The official client lists, makes and deletes everything.")

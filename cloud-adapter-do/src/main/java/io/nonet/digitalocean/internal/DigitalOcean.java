@@ -3,6 +3,7 @@ package io.nonet.digitalocean.internal;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.digitalocean.internal.api.ApiValue.Action;
+import io.nonet.digitalocean.internal.api.ApiValue.Firewall;
 import io.nonet.digitalocean.internal.api.DigitalOceanApi;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.Exchange;
@@ -12,8 +13,11 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -79,7 +83,8 @@ public final class DigitalOcean {
         RunId run = quote.plan().run();
         ExactlyOnce once = new ExactlyOnce(journal, launchPauses, run);
         try {
-            return new DropletCreation(api, launchPauses, once, quote, operator, publicKey).run();
+            return new DropletCreation(api.waitingBy(launchPauses), launchPauses, once, quote, operator, publicKey)
+                    .run();
         } catch (RuntimeException | Error e) {
             undo(run, quote.hourly(), e);
             throw e;
@@ -99,14 +104,17 @@ public final class DigitalOcean {
      */
     void undo(RunId run, BigDecimal hourly, Throwable failure) {
         boolean interrupted = Thread.interrupted();
+        AtomicBoolean mayCostMoney = new AtomicBoolean(true);
         try {
-            down(run);
+            down(run, left -> mayCostMoney.set(!left.droplets().isEmpty()));
         } catch (RuntimeException notRemoved) {
             EnvironmentUnusableException both = new EnvironmentUnusableException(
                     failure.getMessage() + "\nSome resources of run " + run + " could not be removed: "
                             + notRemoved.getMessage(),
-                    "Remove run " + run + " as soon as the API works again; until then it costs up to "
-                            + Quote.dollars(hourly) + " an hour.",
+                    "Remove run " + run + " as soon as the API works again"
+                            + (mayCostMoney.get()
+                                    ? "; until then it costs up to " + Quote.dollars(hourly) + " an hour."
+                                    : "."),
                     failure);
             both.addSuppressed(notRemoved);
             throw both;
@@ -118,11 +126,11 @@ public final class DigitalOcean {
     }
 
     /**
-     * Removes all resources of a run, no matter how far its launch got. Safe to repeat.
+     * Removes all resources of a run, no matter how far its launch got, and its droplets first. Safe to repeat.
      *
      * @return the number of removed resources; 0 if there were none
      * @throws EnvironmentUnusableException if resources are left, or the API refuses calls or cannot be reached; the message names
-     *     the resources that were listed last, and their price
+     *     the droplets that were listed last, and their price
      */
     public int down(RunId run) {
         return down(run, left -> {});
@@ -131,7 +139,7 @@ public final class DigitalOcean {
     /**
      * Does the same.
      *
-     * @param progress gets the resources that are left each time when they are listed
+     * @param progress gets the droplets that are left each time when they are listed
      */
     public int down(RunId run, Consumer<RunResources> progress) {
         int removed = new Teardown(api, pauses, journal, run, progress).run();
@@ -139,11 +147,52 @@ public final class DigitalOcean {
         return removed;
     }
 
+    /**
+     * Deletes only the droplets of several runs, side by side, so that no run waits for another. {@link #down} removes the rest.
+     *
+     * @param progress gets the droplets that are left of a run each time when they are listed
+     * @return the failure of each run that may still have droplets
+     */
+    public Map<RunId, EnvironmentUnusableException> removeDroplets(List<RunId> runs, Consumer<RunResources> progress) {
+        Map<RunId, DropletRemoval> open = new LinkedHashMap<>();
+        runs.forEach(run -> open.put(run, new DropletRemoval(api, pauses, run, progress)));
+        Map<RunId, EnvironmentUnusableException> failures = new LinkedHashMap<>();
+        while (true) {
+            open.entrySet().removeIf(removal -> {
+                try {
+                    return removal.getValue().step();
+                } catch (EnvironmentUnusableException e) {
+                    failures.put(removal.getKey(), e);
+                    return true;
+                }
+            });
+            if (open.isEmpty()) {
+                return failures;
+            }
+            pauses.pause(DropletRemoval.POLL);
+        }
+    }
+
+    /**
+     * Lets another address connect to the droplets of a run, in place of the present one.
+     *
+     * @throws EnvironmentUnusableException if the account has no firewall of the run
+     */
+    void admit(RunId run, OperatorAddress operator) {
+        List<Firewall> firewalls = run.own(api.firewalls());
+        if (firewalls.isEmpty()) {
+            throw new EnvironmentUnusableException(
+                    "The account of this token has no firewall of run " + run + ".",
+                    "Use the token with which it was launched.");
+        }
+        firewalls.forEach(firewall -> api.updateFirewall(firewall, run.tag(), operator.cidr()));
+    }
+
     Optional<Reapers> reapers() {
         return reapers;
     }
 
-    /** Asks by one call, which it does not repeat. */
+    /** Repeats no call. */
     boolean hasDroplets(RunId run) {
         return api.hasDropletsOnce(run.tag());
     }
@@ -209,6 +258,11 @@ public final class DigitalOcean {
     /** All runs with resources, oldest first. */
     public List<RunResources> runs() {
         return RunResources.all(api);
+    }
+
+    /** All runs with droplets, oldest first, each with only its droplets. Nothing about a free resource can delay this. */
+    public List<RunResources> runsWithDroplets() {
+        return RunResources.allDroplets(api);
     }
 
     /** The pauses of launches; a pausing launch fails within a second after {@link #cancel}. */

@@ -65,6 +65,8 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     /** The open connections by cluster, shared by all callers. Also the lock for changes to it. */
     private final Map<String, Connections> connections = new ConcurrentHashMap<>();
 
+    private final Map<LocalState, FirewallUpdate> firewalls = new ConcurrentHashMap<>();
+
     private volatile @Nullable CompletableFuture<Void> programsPrepared;
     private @Nullable DigitalOcean account;
 
@@ -93,7 +95,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         return of(account, workingDirectory, Map.of());
     }
 
-    /** Works like the overload above, but with environment variables, which name the mirrors and the cache for upgrades. */
+    /** Works like the overload above, but with environment variables, which name the mirrors, the cache and the operator's address. */
     static DropletProvisioner of(
             Supplier<DigitalOcean> account, Path workingDirectory, Map<String, String> environment) {
         return new DropletProvisioner(account, workingDirectory, environment, Optional.empty());
@@ -170,6 +172,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                 plan.topology(),
                 quote.range(),
                 Binaries.of(planned.setUp().programs()),
+                Optional.of(planned.operator()),
                 List.of(),
                 false);
         state.create(cluster, key);
@@ -385,6 +388,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
             LocalState state = state(name);
             // Once the launch is complete, the host keys of all machines are known, and no new one is accepted.
             SshAccess access = new SshAccess(OperatorKey.read(state.keyFile()), state.hostKeys(), !cluster.complete());
+            access.onSilence(firewallUpdate(state)::startIfDue);
             Installer installer = (machine, agent, version) -> programs(cluster).add(machine, agent, version);
             List<SshMachine> machines = cluster.droplets().stream()
                     .map(droplet -> new SshMachine(
@@ -398,6 +402,11 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
             connections.put(name, new Connections(cluster.run(), access, machines));
             return machines;
         }
+    }
+
+    private FirewallUpdate firewallUpdate(LocalState state) {
+        return firewalls.computeIfAbsent(
+                state, _ -> new FirewallUpdate(state, this::account, environment, OperatorAddress::ofThisComputer));
     }
 
     /** Closes the SSH sessions with a cluster's machines, and the tunnels through them. */
@@ -519,7 +528,8 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     }
 
     /**
-     * The arguments with which OpenSSH's {@code ssh} runs a command on a node as root.
+     * The arguments with which OpenSSH's {@code ssh} runs a command on a node as root. Nonet does not see whether that program gets through,
+     * so it first makes sure that the firewall admits this computer.
      *
      * @throws io.nonet.topology.TopologyException if there is no such node
      */
@@ -535,6 +545,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                 .map(NodeDroplet::publicAddress)
                 .findFirst()
                 .orElseThrow(() -> new MachineException(node, "it has no droplet yet"));
+        firewallUpdate(state).runIfDue();
         return SshMachine.openSshArguments(state.keyFile(), state.hostKeys(), host, command);
     }
 

@@ -36,7 +36,7 @@ public record LaunchPlan(
         String region,
         Map<Role, String> sizes,
         Optional<BigDecimal> maxCost) {
-    /** The API calls that a launch and its removal need if nothing fails; tests allow them 60 and 40. */
+    /** The API calls that a launch and its removal need if nothing fails; tests allow them 50 each. */
     private static final int CALLS_NEEDED = 100;
 
     /** The Debian release of the machine image. */
@@ -108,14 +108,19 @@ public record LaunchPlan(
 
     private List<Quote.Line> lines(List<Size> sizes) {
         Map<String, Size> available = new LinkedHashMap<>();
-        sizes.stream().filter(size -> size.isIn(region)).forEach(size -> available.put(size.slug(), size));
+        // The API leaves droplets with a GPU out of the list by tag, by which a launch follows its own.
+        sizes.stream()
+                .filter(size -> size.isIn(region) && !size.hasGpu())
+                .forEach(size -> available.put(size.slug(), size));
         Map<String, Integer> counts = new LinkedHashMap<>();
         topology.nodes().forEach(node -> counts.merge(size(node.role()), 1, Integer::sum));
         List<Quote.Line> lines = new ArrayList<>();
         counts.forEach((slug, count) -> {
             Size size = available.get(slug);
             if (size == null) {
-                throw new UnavailableChoiceException("size in " + region, available.keySet(), slug);
+                boolean hasGpu = sizes.stream().anyMatch(known -> known.slug().equals(slug) && known.isIn(region));
+                throw new UnavailableChoiceException(
+                        (hasGpu ? "size without a GPU in " : "size in ") + region, available.keySet(), slug);
             }
             lines.add(new Quote.Line(count, slug, size.priceHourly()));
         });

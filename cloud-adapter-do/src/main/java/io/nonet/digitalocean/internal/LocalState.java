@@ -277,6 +277,7 @@ record LocalState(Path path) {
      * @param hourly the price of all droplets in US dollars an hour
      * @param range the range of the private network
      * @param binaries where the droplets get their programs; they download them if the file does not say
+     * @param operator the address that the firewall admits; empty if the file does not say
      * @param droplets in node order; empty until they are created
      * @param complete whether the launch was finished
      */
@@ -288,16 +289,23 @@ record LocalState(Path path) {
             Topology topology,
             Subnet range,
             Binaries binaries,
+            Optional<OperatorAddress> operator,
             List<NodeDroplet> droplets,
             boolean complete) {
         private static final JsonMapper JSON = JsonMapper.builder().build();
 
         DropletCluster withDroplets(List<NodeDroplet> created) {
-            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, created, complete);
+            return new DropletCluster(
+                    run, region, hourly, lease, topology, range, binaries, operator, created, complete);
+        }
+
+        DropletCluster withOperator(OperatorAddress admitted) {
+            return new DropletCluster(
+                    run, region, hourly, lease, topology, range, binaries, Optional.of(admitted), droplets, complete);
         }
 
         DropletCluster asComplete() {
-            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, droplets, true);
+            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, operator, droplets, true);
         }
 
         Addresses addresses() {
@@ -314,6 +322,8 @@ record LocalState(Path path) {
                     .put("range", range.toString())
                     .put("binaries", binaries.name().toLowerCase(Locale.ROOT))
                     .put("complete", complete);
+            operator.ifPresent(admitted ->
+                    json.putObject("operator").put("address", admitted.cidr()).put("lookedUp", admitted.isLookedUp()));
             json.putObject("lease")
                     .put("run", lease.run())
                     .put("owner", lease.owner().toString())
@@ -365,6 +375,10 @@ record LocalState(Path path) {
                         topology,
                         Subnet.parse(json.path("range").asText()),
                         json.path("binaries").asText().equals("upload") ? Binaries.UPLOAD : Binaries.DOWNLOAD,
+                        Optional.ofNullable(json.get("operator"))
+                                .map(operator -> new OperatorAddress(
+                                        operator.path("address").asText(),
+                                        operator.path("lookedUp").asBoolean())),
                         droplets,
                         json.path("complete").asBoolean());
             } catch (JsonProcessingException | DateTimeException | TopologyException | NumberFormatException e) {

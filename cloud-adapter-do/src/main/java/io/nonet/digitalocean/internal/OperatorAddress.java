@@ -10,13 +10,15 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The only address that may connect to the droplets.
  *
  * @param cidr in CIDR notation, with the suffix {@code /32}
+ * @param isLookedUp whether a web service has told it, and not the user
  */
-public record OperatorAddress(String cidr) {
+public record OperatorAddress(String cidr, boolean isLookedUp) {
     private static final URI ADDRESS_SERVICE = URI.create("https://checkip.amazonaws.com");
     private static final Duration ADDRESS_LIMIT = Duration.ofSeconds(10);
 
@@ -39,7 +41,7 @@ public record OperatorAddress(String cidr) {
             // For a literal, this makes no DNS request.
             InetAddress address = text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}") ? InetAddress.getByName(text) : null;
             if (address != null && canConnect(address)) {
-                return new OperatorAddress(address.getHostAddress() + "/32");
+                return new OperatorAddress(address.getHostAddress() + "/32", false);
             }
         } catch (UnknownHostException e) {
             // A part is above 255: refused below.
@@ -58,9 +60,13 @@ public record OperatorAddress(String cidr) {
 
     /** The address in the variable {@code NONET_OPERATOR}, or else {@linkplain #ofThisComputer this computer's}. */
     public static OperatorAddress from(Map<String, String> environment) {
+        return inVariable(environment).orElseGet(OperatorAddress::ofThisComputer);
+    }
+
+    static Optional<OperatorAddress> inVariable(Map<String, String> environment) {
         String given = environment.getOrDefault("NONET_OPERATOR", "").strip();
         try {
-            return given.isEmpty() ? ofThisComputer() : parse(given);
+            return given.isEmpty() ? Optional.empty() : Optional.of(parse(given));
         } catch (IllegalArgumentException e) {
             throw new EnvironmentUnusableException(
                     "NONET_OPERATOR: " + e.getMessage() + ".", "Correct it, or unset it.", e);
@@ -69,7 +75,8 @@ public record OperatorAddress(String cidr) {
 
     static OperatorAddress accordingTo(URI service) {
         try (InputStream answer = Download.open(service, ADDRESS_LIMIT)) {
-            return parse(new String(answer.readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII).strip());
+            String text = new String(answer.readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII);
+            return new OperatorAddress(parse(text.strip()).cidr(), true);
         } catch (IOException e) {
             throw unknown("cannot ask " + service + " (" + e.getMessage() + ")", e);
         } catch (IllegalArgumentException e) {

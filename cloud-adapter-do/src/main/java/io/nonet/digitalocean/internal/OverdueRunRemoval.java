@@ -7,7 +7,9 @@ import io.nonet.digitalocean.internal.api.Pauses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
  * overdue runs of this user and this project, and restarts the reapers of the others. Connects to nothing unless a run is due. A failure is
  * only a warning.
  *
- * <p>It waits up to two minutes for a removal. If the token is not that of the launch and its account has no droplets of the run, they may
+ * <p>It starts all removals, and then waits up to two minutes for them. If the token is not that of the launch and its account has no droplets of the run, they may
  * be in another account. It then warns until {@code nonet down --on digitalocean --run ID}.
  *
  * @param project absolute
@@ -33,11 +35,12 @@ record OverdueRunRemoval(
 
     void run() {
         Instant now = reapers.clock().instant();
+        List<ReaperFolder> removals = new ArrayList<>();
         for (RunEnd end : runs(now).values()) {
             Optional<String> due = end.due(now);
             try {
                 if (due.isPresent()) {
-                    remove(end, due.get());
+                    startRemoval(end, due.get()).ifPresent(removals::add);
                 } else if (end.owner().isEmpty() && hasToken() && reapers.isOwnAccount(end) && !hasReaper(end)) {
                     reapers.watch(end);
                 }
@@ -46,6 +49,8 @@ record OverdueRunRemoval(
                         + e.getMessage());
             }
         }
+        long deadline = pauses.nanos() + WAIT.toNanos();
+        removals.forEach(folder -> awaitRemoval(folder, deadline));
     }
 
     /** A project also knows runs that have no reaper's folder: those of earlier releases, or from before the cache was emptied. */
@@ -64,16 +69,17 @@ record OverdueRunRemoval(
         return runs;
     }
 
-    private void remove(RunEnd end, String why) {
+    /** Returns the folder of the reaper to wait for, if there is one. */
+    private Optional<ReaperFolder> startRemoval(RunEnd end, String why) {
         String run = "run " + end.run() + " on DigitalOcean";
         if (hasReaper(end) && !(hasToken() && end.project().equals(project))) {
             say.accept("A background process is removing " + run + ": " + why + ".");
-            return;
+            return Optional.empty();
         }
         if (!hasToken()) {
             say.accept("Warning: " + run + " may still cost money, though " + why + ". The next command with "
                     + ApiAccess.TOKEN + " removes it, and so does: nonet down --on digitalocean --run " + end.run());
-            return;
+            return Optional.empty();
         }
         boolean isOwnAccount = reapers.isOwnAccount(end);
         if (isOwnAccount) {
@@ -87,12 +93,12 @@ record OverdueRunRemoval(
                 say.accept("Warning: " + run + " should end, as " + why + ", but the account of this token has no"
                         + " droplets of it. If they are in another account, use its token. If they are gone: nonet"
                         + " down --on digitalocean --run " + end.run());
-                return;
+                return Optional.empty();
             }
             watchAsDue(end);
         }
         say.accept("Removing " + run + ": " + why + " ...");
-        awaitRemoval(reapers.folder(end.run()));
+        return Optional.of(reapers.folder(end.run()));
     }
 
     /** A budget that is used up now may last again once another run is removed. */
@@ -102,8 +108,7 @@ record OverdueRunRemoval(
         reapers.watch(new RunEnd(end.run(), end.project(), expires, end.owner(), end.budget(), reapers.fingerprint()));
     }
 
-    private void awaitRemoval(ReaperFolder folder) {
-        long deadline = pauses.nanos() + WAIT.toNanos();
+    private void awaitRemoval(ReaperFolder folder, long deadline) {
         while (folder.process().isPresent() && pauses.nanos() < deadline) {
             pauses.pause(POLL);
         }

@@ -1,6 +1,7 @@
 package io.nonet.digitalocean.internal;
 
 import io.nonet.digitalocean.internal.api.ApiValue.Droplet;
+import io.nonet.digitalocean.internal.api.ApiValue.Named;
 import io.nonet.topology.Role;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -109,6 +110,13 @@ public record RunId(String cluster, Instant started, String tail) {
      */
     boolean owns(Droplet droplet) {
         return droplet.tags().contains(tag()) && droplet.tags().stream().anyMatch(RunId::isSharedTag);
+    }
+
+    /** Those of the VPCs, firewalls or SSH keys that were created for this run. */
+    <T extends Named> List<T> own(List<T> resources) {
+        return resources.stream()
+                .filter(resource -> ofResourceName(resource.name()).equals(Optional.of(this)))
+                .toList();
     }
 
     /** Whether several runs can have this tag; the last of them to be removed deletes it. */

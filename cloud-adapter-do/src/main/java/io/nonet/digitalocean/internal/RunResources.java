@@ -2,7 +2,6 @@ package io.nonet.digitalocean.internal;
 
 import io.nonet.digitalocean.internal.api.ApiValue.Droplet;
 import io.nonet.digitalocean.internal.api.ApiValue.Firewall;
-import io.nonet.digitalocean.internal.api.ApiValue.Named;
 import io.nonet.digitalocean.internal.api.ApiValue.SshKey;
 import io.nonet.digitalocean.internal.api.ApiValue.Tag;
 import io.nonet.digitalocean.internal.api.ApiValue.Vpc;
@@ -22,9 +21,6 @@ import java.util.stream.Stream;
 /**
  * The existing resources of one run, found by its tag and its names.
  *
- * <p>Finding them costs five API calls, one for each kind of resource. Finding those of all runs costs one more for each run that
- * seems to have droplets without the tag {@code nonet}.
- *
  * @param tags the run's own tag, if it exists
  */
 public record RunResources(
@@ -37,20 +33,21 @@ public record RunResources(
     /** When a run expires that has only its tag: later than any launch creates the SSH key, whose name contains the expiry. */
     private static final Duration ONLY_TAG_EXPIRES_AFTER = Duration.ofHours(1);
 
-    /** Leaves out the firewalls, VPCs, keys and tags of others. */
+    /** Leaves out the droplets, firewalls, VPCs, keys and tags of others. */
     public RunResources {
-        firewalls = named(run, firewalls);
-        vpcs = named(run, vpcs);
-        keys = named(run, keys);
+        droplets = owned(run, droplets);
+        firewalls = run.own(firewalls);
+        vpcs = run.own(vpcs);
+        keys = run.own(keys);
         tags = tags.stream()
                 .filter(tag -> tag.name().equals(run.tag()))
                 .limit(1)
                 .toList();
     }
 
-    /** The resources of one run. Droplets are listed first, since only they cost money. */
-    static RunResources of(DigitalOceanApi api, RunId run) {
-        return new RunResources(run, droplets(api, run), api.firewalls(), api.vpcs(), api.keys(), api.tags());
+    /** Only the droplets of a run. */
+    static RunResources ofDroplets(RunId run, List<Droplet> droplets) {
+        return new RunResources(run, droplets, List.of(), List.of(), List.of(), List.of());
     }
 
     /** The droplets of one run, by ID. */
@@ -60,11 +57,18 @@ public record RunResources(
 
     /** The resources of all runs that have any, oldest run first. */
     static List<RunResources> all(DigitalOceanApi api) {
-        List<Droplet> droplets = api.droplets(RunId.COMMON_TAG);
-        List<Firewall> firewalls = api.firewalls();
-        List<Vpc> vpcs = api.vpcs();
-        List<SshKey> keys = api.keys();
-        List<Tag> tags = api.tags();
+        return byRun(api.droplets(), api.firewalls(), api.vpcs(), api.keys(), api.tags());
+    }
+
+    /** Only the droplets of all runs that have any, oldest run first. Asks for no other kind of resource. */
+    static List<RunResources> allDroplets(DigitalOceanApi api) {
+        return byRun(api.droplets(), List.of(), List.of(), List.of(), List.of()).stream()
+                .filter(found -> !found.droplets().isEmpty())
+                .toList();
+    }
+
+    private static List<RunResources> byRun(
+            List<Droplet> droplets, List<Firewall> firewalls, List<Vpc> vpcs, List<SshKey> keys, List<Tag> tags) {
         Stream<RunId> named = Stream.of(firewalls, vpcs, keys)
                 .flatMap(List::stream)
                 .flatMap(resource -> RunId.ofResourceName(resource.name()).stream());
@@ -74,17 +78,8 @@ public record RunResources(
         return Stream.concat(named, tagged)
                 .distinct()
                 .sorted(Comparator.comparing(RunId::started).thenComparing(RunId::toString))
-                .map(run -> new RunResources(run, droplets(api, run, droplets, tags), firewalls, vpcs, keys, tags))
+                .map(run -> new RunResources(run, droplets, firewalls, vpcs, keys, tags))
                 .toList();
-    }
-
-    /** Lists a run's droplets by the run's own tag if somebody may have removed the tag {@code nonet} from some of them. */
-    private static List<Droplet> droplets(DigitalOceanApi api, RunId run, List<Droplet> listed, List<Tag> tags) {
-        List<Droplet> known = owned(run, listed);
-        boolean others = tags.stream()
-                .filter(tag -> tag.name().equals(run.tag()))
-                .anyMatch(tag -> known.isEmpty() || tag.count() != known.size());
-        return others ? droplets(api, run) : known;
     }
 
     /** Removes duplicates, too: if a list changes between two pages, both may contain the same droplet. */
@@ -92,25 +87,6 @@ public record RunResources(
         Map<Long, Droplet> byId = new TreeMap<>();
         listed.stream().filter(run::owns).forEach(droplet -> byId.putIfAbsent(droplet.id(), droplet));
         return List.copyOf(byId.values());
-    }
-
-    private static <T extends Named> List<T> named(RunId run, List<T> resources) {
-        return resources.stream()
-                .filter(resource -> RunId.ofResourceName(resource.name()).equals(Optional.of(run)))
-                .toList();
-    }
-
-    RunResources withDroplets(List<Droplet> current) {
-        return new RunResources(run, current, firewalls, vpcs, keys, tags);
-    }
-
-    boolean isEmpty() {
-        return isEmptyExceptTag() && tags.isEmpty();
-    }
-
-    /** Whether nothing exists, except perhaps the run's tag. */
-    boolean isEmptyExceptTag() {
-        return droplets.isEmpty() && firewalls.isEmpty() && vpcs.isEmpty() && keys.isEmpty();
     }
 
     /** When the run expires; empty if only its tag is left, which does not contain the expiry. */

@@ -9,9 +9,10 @@ import io.nonet.digitalocean.internal.api.ApiValue.Vpc;
 import io.nonet.digitalocean.internal.api.DigitalOceanApi;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.Pauses;
+import io.nonet.digitalocean.internal.api.Pauses.Retries;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,258 +20,244 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Removes all resources of one run, no matter how far its launch or an earlier removal got: first the droplets, then firewall, VPC
- * and SSH key.
+ * Removes all resources of one run, no matter how far its launch or an earlier removal got: first the droplets, then the free ones.
  *
- * <p>It deletes each droplet by a separate call, and repeats that until the droplet is gone. So one that cannot be deleted yet does
- * not keep the others. At the end it lists everything once more, since a resource whose creation got no answer may appear late. Only
- * then it deletes the run's tag.
+ * <p>A resource whose creation got no answer may appear late. So it looks for droplets again whenever it waits for something else, and lists
+ * everything once more at the end. Only then it deletes the run's tag. A kind of free resource that cannot be removed keeps no other.
  */
 final class Teardown {
-    /** A droplet with a pending event cannot be deleted, for ten minutes at times. The other resources need two more. */
-    static final Duration LIMIT = Duration.ofMinutes(15);
+    /** How long the API may refuse to delete a VPC that has no members any more. It usually takes under two minutes. */
+    private static final Duration EMPTY_VPC_LIMIT = Duration.ofMinutes(5);
 
-    private static final Duration POLL = Duration.ofSeconds(4);
+    /** The age of a run from which the lists certainly contain its VPC. */
+    private static final Duration LISTED_AT_THE_LATEST = Duration.ofMinutes(10);
 
-    /** The time between two calls to delete the same droplet; a new one may ignore the first. */
-    private static final Duration DELETE_AGAIN = Duration.ofSeconds(30);
+    private enum Kind {
+        VPC,
+        FIREWALL,
+        KEY,
+        TAG
+    }
 
-    /** After too many calls in a short time, the API refuses more for up to a minute. */
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-
-    private final DigitalOceanApi api;
     private final Pauses pauses;
     private final Journal journal;
     private final RunId run;
-    private final long deadline;
-    private final Consumer<RunResources> progress;
+    private final DropletRemoval droplets;
+    private final Pauses watching = new Watching();
+    private final DigitalOceanApi api;
     private final Set<String> removed = new HashSet<>();
-    /** When to delete each droplet again, in {@link Pauses#nanos}, by its ID. */
-    private final Map<Long, Long> deleteAt = new HashMap<>();
-    /** The errors of the last calls to delete droplets, by their ID. */
-    private final Map<Long, DigitalOceanException> errors = new HashMap<>();
-    /** The resources that were listed last; empty before the first list. */
-    private Optional<RunResources> last = Optional.empty();
+    /** The kinds that it has given up. */
+    private final Map<Kind, DigitalOceanException> failures = new EnumMap<>(Kind.class);
+
+    private Optional<Tag> ownTag = Optional.empty();
+    private boolean hadVpc;
+    private long deadline;
 
     Teardown(DigitalOceanApi api, Pauses pauses, Journal journal, RunId run, Consumer<RunResources> progress) {
-        this.api = api;
         this.pauses = pauses;
         this.journal = journal;
         this.run = run;
-        this.progress = progress;
-        this.deadline = pauses.nanos() + LIMIT.toNanos();
+        this.droplets = new DropletRemoval(api, pauses, run, progress);
+        this.api = api.waitingBy(watching);
     }
 
-    /** Does what {@link DigitalOcean#down} promises; starts again after each error that may pass. */
+    /** Does what {@link DigitalOcean#down} promises. */
     int run() {
-        while (true) {
-            try {
-                return removeAll();
-            } catch (DigitalOceanException e) {
-                if (!e.isTransient() || pauses.nanos() > deadline) {
-                    throw notRemoved(String.valueOf(e.getMessage()), e);
-                }
-                pauses.pause(POLL);
-                pauseAfter(e);
-            }
-        }
-    }
-
-    /** Waits as long as the API asks for, up to a minute. */
-    private void pauseAfter(DigitalOceanException error) {
-        Duration asked = error.retryAfter();
-        pauses.pause(asked.compareTo(LONGEST_PAUSE) < 0 ? asked : LONGEST_PAUSE);
-    }
-
-    private EnvironmentUnusableException notRemoved(String why, @Nullable Throwable cause) {
-        return new EnvironmentUnusableException(
-                "Run " + run + " could not be removed. "
-                        + last.map(known -> "At the last check, this was left of it: " + known)
-                                .orElse("It is unknown what is left of it, and droplets cost money")
-                        + ". Reason: " + why,
-                "Remove it as soon as the API works again: nonet down --on digitalocean --run " + run
-                        + ". If that does not help, delete these resources by hand.",
-                cause);
-    }
-
-    private int removeAll() {
-        RunResources left = list();
-        if (left.isEmpty() && removed.isEmpty() && !journal.isOpen(run)) {
+        droplets.await();
+        deadline = pauses.nanos() + DropletRemoval.LIMIT.toNanos();
+        removeFree();
+        if (count() == 0 && ownTag.isEmpty() && failures.isEmpty() && !journal.isOpen(run)) {
             return 0;
         }
+        int before;
         do {
-            remove(left);
+            requireTimeLeft("DigitalOcean still reports resources of it.");
+            before = count();
             pauses.pause(ExactlyOnce.USUAL_DELAY);
-            left = list();
-            if (!left.isEmpty()) {
-                requireTimeLeft("resources appeared again.");
-            }
-        } while (!left.isEmptyExceptTag() || !removeTags());
+            droplets.await();
+        } while (removeFree() || count() > before || mayHaveUnlistedDroplets());
+        if (failures.isEmpty()) {
+            requireNoForeignDroplets();
+            attempt(Kind.TAG, this::removeTags);
+        }
+        requireNoFailure();
         journal.close(run);
-        return removed.size();
+        return count();
     }
 
-    private RunResources list() {
-        return report(RunResources.of(api, run));
+    private int count() {
+        return droplets.count() + removed.size();
     }
 
-    private RunResources report(RunResources left) {
-        last = Optional.of(left);
-        progress.accept(left);
-        return left;
+    /**
+     * Removes all free resources but the tags, and returns whether it has found any. The VPC is first, since its deletion proves that the
+     * firewall has no droplet to protect.
+     */
+    private boolean removeFree() {
+        Set<String> found = new HashSet<>();
+        attempt(Kind.VPC, () -> {
+            for (Vpc vpc : run.own(api.vpcs())) {
+                hadVpc = true;
+                remove(vpc);
+                found.add("vpc " + vpc.id());
+            }
+        });
+        attempt(Kind.FIREWALL, () -> {
+            for (Firewall firewall : run.own(api.firewalls())) {
+                api.deleteFirewall(firewall.id());
+                found.add("firewall " + firewall.id());
+            }
+        });
+        attempt(Kind.KEY, () -> {
+            for (SshKey key : run.own(api.keys())) {
+                api.deleteKey(key.id());
+                found.add("key " + key.id());
+            }
+        });
+        attempt(Kind.TAG, () -> ownTag = ownTag(api.tags()));
+        // A list may still contain what was deleted.
+        return removed.addAll(found);
     }
 
-    private void requireTimeLeft(String why) {
-        if (pauses.nanos() > deadline) {
-            list();
-            throw notRemoved("after " + LIMIT.toMinutes() + " min " + why, null);
-        }
-    }
-
-    private void remove(RunResources left) {
-        removeDroplets();
-        left.vpcs().forEach(this::awaitEmpty);
-        for (Firewall firewall : left.firewalls()) {
-            api.deleteFirewall(firewall.id());
-            removed.add("firewall " + firewall.id());
-        }
-        left.vpcs().forEach(this::removeVpc);
-        for (SshKey key : left.keys()) {
-            api.deleteKey(key.id());
-            removed.add("key " + key.id());
-        }
-    }
-
-    private void removeDroplets() {
-        for (List<Droplet> left = droplets(); !left.isEmpty(); left = droplets()) {
-            left.stream()
-                    .filter(droplet -> deleteAt.getOrDefault(droplet.id(), Long.MIN_VALUE) <= pauses.nanos())
-                    .forEach(this::delete);
-            requireAuthorized(left);
-            requireTimeLeft("DigitalOcean has not deleted the droplets yet"
-                    + errors.values().stream()
-                            .findFirst()
-                            .map(error -> ": " + error.getMessage())
-                            .orElse("."));
-            pauses.pause(POLL);
-        }
-    }
-
-    private List<Droplet> droplets() {
-        List<Droplet> droplets = RunResources.droplets(api, run);
-        last.ifPresent(known -> report(known.withDroplets(droplets)));
-        errors.keySet().retainAll(droplets.stream().map(Droplet::id).toList());
-        return droplets;
-    }
-
-    /** Asks for the deletion of a droplet. An error does not end the removal: the other droplets cost money, too. */
-    private void delete(Droplet droplet) {
-        removed.add("droplet " + droplet.id());
-        deleteAt.put(droplet.id(), pauses.nanos() + DELETE_AGAIN.toNanos());
+    private void attempt(Kind kind, Runnable removal) {
         try {
-            api.deleteDropletOnce(droplet.id());
-            errors.remove(droplet.id());
+            if (!failures.containsKey(kind)) {
+                removal.run();
+            }
         } catch (DigitalOceanException e) {
-            errors.put(droplet.id(), e);
-            pauseAfter(e);
+            failures.put(kind, e);
         }
     }
 
-    /** Fails at once if the token may not delete any droplet. */
-    private void requireAuthorized(List<Droplet> left) {
-        if (removed.size() == left.size()
-                && errors.size() == left.size()
-                && errors.values().stream().allMatch(DigitalOceanException::isUnauthorized)) {
-            throw errors.values().iterator().next();
-        }
-    }
-
-    /** The VPC proves that no droplet is left: it cannot be deleted while it contains one. */
-    private void awaitEmpty(Vpc vpc) {
-        for (List<Vpc.Member> members = api.members(vpc.id()); !members.isEmpty(); members = api.members(vpc.id())) {
-            requireTimeLeft("VPC " + vpc.name() + " still has members: "
-                    + members.stream().map(Vpc.Member::urn).collect(Collectors.joining(", ")) + ".");
-            pauses.pause(POLL);
-            // A member may be a droplet whose creation got no answer.
-            removeDroplets();
-        }
-    }
-
-    private void removeVpc(Vpc vpc) {
+    private void remove(Vpc vpc) {
+        long askAt = pauses.nanos() + EMPTY_VPC_LIMIT.toNanos();
         while (true) {
             try {
                 api.deleteVpc(vpc.id());
-                removed.add("vpc " + vpc.id());
                 return;
             } catch (DigitalOceanException e) {
                 if (!e.isInUse()) {
                     throw e;
                 }
-                requireTimeLeft("VPC " + vpc.name() + " cannot be deleted: " + e.getMessage());
-                pauses.pause(POLL);
-                awaitEmpty(vpc);
+                if (pauses.nanos() > askAt) {
+                    List<Vpc.Member> members = api.members(vpc.id());
+                    if (members.isEmpty()) {
+                        throw e;
+                    }
+                    // A member may be a droplet that is not listed yet.
+                    requireTimeLeft("VPC " + vpc.name() + " still has members: "
+                            + members.stream().map(Vpc.Member::urn).collect(Collectors.joining(", ")) + ".");
+                    askAt = pauses.nanos() + EMPTY_VPC_LIMIT.toNanos();
+                }
+                watching.pause(DropletRemoval.POLL);
             }
         }
     }
 
     /**
-     * Deletes the tags that no other run uses. The run's own tag is last, since left resources are found by it.
-     *
-     * @return false while a resource has the run's own tag
+     * A tag may go on counting droplets long after they are gone. So its count matters only for a new run whose VPC was never listed: then
+     * the lists may be late, and not the count.
      */
-    private boolean removeTags() {
-        List<Tag> tags = api.tags();
-        Optional<Tag> own =
-                tags.stream().filter(tag -> tag.name().equals(run.tag())).findFirst();
-        if (own.filter(tag -> tag.count() > 0).isPresent()) {
-            requireNoForeignDroplets();
-            return false;
-        }
-        boolean isOnlyRun = removeSharedTags(tags);
-        if (own.isPresent()) {
-            api.deleteTag(run.tag());
+    private boolean mayHaveUnlistedDroplets() {
+        return !hadVpc
+                && droplets.count() == 0
+                && ownTag.filter(tag -> tag.count() > droplets.ofOthers().size())
+                        .isPresent()
+                && journal.clock().instant().isBefore(run.started().plus(LISTED_AT_THE_LATEST));
+    }
+
+    private Optional<Tag> ownTag(List<Tag> tags) {
+        return tags.stream().filter(tag -> tag.name().equals(run.tag())).findFirst();
+    }
+
+    /** Deletes the tags that no other run uses. The run's own tag is last, since left resources are found by it. */
+    private void removeTags() {
+        boolean wasOnlyRun = removeSharedTags();
+        if (api.deleteTag(run.tag()) || ownTag.isPresent()) {
             removed.add("tag");
         }
-        if (!isOnlyRun) {
+        if (!wasOnlyRun) {
             // If the other runs were removed at the same time, they have left the shared tags to this one.
-            removeSharedTags(api.tags());
+            removeSharedTags();
         }
-        return true;
     }
 
-    /**
-     * Deletes the tags that runs share if there is no other run. The number of a tag's resources does not tell, since the API updates
-     * it late.
-     *
-     * @return whether there is no other run
-     */
-    private boolean removeSharedTags(List<Tag> tags) {
-        boolean isOnlyRun =
-                tags.stream().flatMap(tag -> RunId.ofTag(tag.name()).stream()).allMatch(run::equals);
-        if (isOnlyRun) {
-            // By one attempt each: before a second one, another run may have started to use the tag.
-            tags.stream()
-                    .filter(tag -> RunId.isSharedTag(tag.name()) && tag.count() == 0)
-                    .forEach(tag -> api.deleteTagOnce(tag.name()));
+    /** Deletes the tags that runs share if there is no other run, and returns whether that is so. */
+    private boolean removeSharedTags() {
+        Retries retries = new Retries(watching);
+        while (true) {
+            List<Tag> tags = api.tags();
+            if (!tags.stream().flatMap(tag -> RunId.ofTag(tag.name()).stream()).allMatch(run::equals)) {
+                return false;
+            }
+            try {
+                for (Tag tag : tags) {
+                    if (RunId.isSharedTag(tag.name()) && isUnused(tag)) {
+                        // By one attempt: before a second one, another run may have started to use the tag.
+                        api.deleteTagOnce(tag.name());
+                        retries = new Retries(watching);
+                    }
+                }
+                return true;
+            } catch (DigitalOceanException e) {
+                retries.await(e);
+            }
         }
-        return isOnlyRun;
     }
 
-    /** Fails if the only droplets with the run's tag are those of others. */
+    /** Somebody else may have given the tag to a resource. */
+    private boolean isUnused(Tag tag) {
+        return tag.count() == 0 || (tag.countsOnlyDroplets() && !api.hasDropletsOnce(tag.name()));
+    }
+
+    private void requireTimeLeft(String why) {
+        if (pauses.nanos() > deadline) {
+            throw new EnvironmentUnusableException(
+                    "Run " + run + " could not be removed: after " + DropletRemoval.LIMIT.toMinutes() + " min " + why,
+                    "Check at cloud.digitalocean.com what is left, and then run: nonet down --on digitalocean --run "
+                            + run);
+        }
+    }
+
+    private void requireNoFailure() {
+        if (!failures.isEmpty()) {
+            throw new EnvironmentUnusableException(
+                    "Run " + run + " has no droplets any more, but some of its free resources may be left:\n"
+                            + failures.values().stream()
+                                    .map(Throwable::getMessage)
+                                    .collect(Collectors.joining("\n")),
+                    "Remove them once the API allows it: nonet down --on digitalocean --run " + run,
+                    failures.values().iterator().next());
+        }
+    }
+
     private void requireNoForeignDroplets() {
-        List<Droplet> tagged = api.droplets(run.tag());
-        if (!tagged.isEmpty() && tagged.stream().noneMatch(run::owns)) {
+        List<Droplet> others = droplets.ofOthers();
+        if (!others.isEmpty()) {
             throw new EnvironmentUnusableException(
                     "Run " + run + " is removed, except for its tag " + run.tag() + ": "
-                            + tagged.stream()
-                                    .sorted(Comparator.comparingLong(Droplet::id))
-                                    .map(Droplet::label)
-                                    .collect(Collectors.joining(", "))
+                            + others.stream().map(Droplet::label).collect(Collectors.joining(", "))
                             + " have this tag, but no other tag of Nonet, so they were not created for the run.",
                     "Remove the tag from them, or delete them if they belong to the run; then remove the run again.");
+        }
+    }
+
+    /** The pauses for free resources, during which droplets that appear late are deleted. */
+    private final class Watching implements Pauses {
+        @Override
+        public long nanos() {
+            return pauses.nanos();
+        }
+
+        @Override
+        public void pause(Duration length) {
+            long end = nanos() + length.toNanos();
+            do {
+                pauses.pause(Collections.min(List.of(Duration.ofNanos(end - nanos()), DropletRemoval.POLL)));
+                droplets.await();
+            } while (nanos() < end);
         }
     }
 }

@@ -260,6 +260,25 @@ public final class FakeDigitalOcean implements AutoCloseable {
         state.inThePast(() -> state.addForeign(name, order, tags));
     }
 
+    /** Adds a droplet with a GPU and these tags to the VPC with this name. */
+    public synchronized void addGpuDroplet(String name, String vpc, List<String> tags) {
+        state.inThePast(() -> state.vpcs.forEach((id, item) -> {
+            if (item.text("name").equals(vpc)) {
+                state.addForeign(name, FakeState.object().put("vpc_uuid", id).put("size", "gpu-h100x1-80gb"), tags);
+            }
+        }));
+    }
+
+    /** The addresses that any firewall lets connect by SSH. */
+    public synchronized List<String> admittedBySsh() {
+        return state.firewalls.values().stream()
+                .flatMap(item -> FakeState.items(item.json().path("inbound_rules")).stream())
+                .filter(rule -> rule.path("ports").asText().equals("22"))
+                .flatMap(rule -> FakeState.items(rule.at("/sources/addresses")).stream())
+                .map(JsonNode::asText)
+                .toList();
+    }
+
     /** Sets the maximum number of droplets on the account, including those of others. */
     public synchronized void limitDroplets(int limit) {
         state.dropletLimit = limit;

@@ -56,6 +56,7 @@ final class FakeRoutes {
         return switch (request.method()) {
             case "GET" -> get(request);
             case "POST" -> post(request);
+            case "PUT" -> state.updateFirewall(request.id("/v2/firewalls/"), request.body());
             case "DELETE" -> delete(request);
             default -> Answer.error(405, "method_not_allowed", "Not allowed");
         };
@@ -142,6 +143,9 @@ final class FakeRoutes {
         String tag = request.query().get("tag_name");
         String name = request.query().get("name");
         boolean gpus = request.query().getOrDefault("type", "droplets").equals("gpus");
+        if (tag != null && (name != null || request.query().containsKey("type"))) {
+            return Answer.badRequest("tag_name cannot be combined with name or type");
+        }
         return list(
                 request,
                 "droplets",
@@ -224,7 +228,12 @@ final class FakeRoutes {
         int from = Math.min((page - 1) * size, all.size());
         int to = Math.min(from + size, all.size());
         ObjectNode body = FakeState.object();
-        body.putArray(field).addAll(all.subList(from, to));
+        // An empty list may be null, or absent; here each is true of some.
+        if (!all.isEmpty()) {
+            body.putArray(field).addAll(all.subList(from, to));
+        } else if (!field.equals("members")) {
+            body.putNull(field);
+        }
         ObjectNode links = body.putObject("links");
         int last = (all.size() + size - 1) / size;
         if (last > 1) {

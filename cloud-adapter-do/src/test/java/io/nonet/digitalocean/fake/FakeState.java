@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 final class FakeState {
     private static final int LONGEST_USER_DATA = 64 * 1024;
     private static final String DROPLET_NAME = "[a-zA-Z0-9]?[a-z0-9A-Z.\\-]*[a-z0-9A-Z]";
-    private static final String PORTS = "0|[1-9][0-9]{0,4}(-[1-9][0-9]{0,4})?";
+    private static final String PORTS = "[1-9][0-9]{0,4}(-[1-9][0-9]{0,4})?";
+
+    /** How long a tag still counts a droplet that is gone. DigitalOcean promises no limit. */
+    private static final Duration COUNTED_FOR = Duration.ofHours(1);
 
     /** An SSH key, a VPC or a firewall. */
     record Item(ObjectNode json, Instant created) {
@@ -62,6 +65,9 @@ final class FakeState {
     private final Hardware hardware;
     /** The VPCs that have a network on the hardware. */
     private final Set<String> networks = new HashSet<>();
+
+    /** All droplets, also those that are gone. */
+    private final List<FakeDroplet> counted = new ArrayList<>();
 
     private Duration ago = Duration.ZERO;
     private long next = 1000;
@@ -219,6 +225,15 @@ final class FakeState {
     }
 
     Answer createFirewall(JsonNode body) {
+        return putFirewall(uuid(), body, 202);
+    }
+
+    /** Replaces all attributes, as the real API does. */
+    Answer updateFirewall(String id, JsonNode body) {
+        return firewalls.containsKey(id) ? putFirewall(id, body, 200) : Answer.notFound();
+    }
+
+    private Answer putFirewall(String id, JsonNode body, int status) {
         String name = body.path("name").asText();
         if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9.-]+")) {
             return Answer.badRequest(
@@ -235,15 +250,21 @@ final class FakeState {
         if (!problem.isEmpty()) {
             return Answer.badRequest(problem);
         }
+        if (Stream.of("inbound_rules", "outbound_rules")
+                .flatMap(field -> items(body.path(field)).stream())
+                .anyMatch(FakeState::hasWrongPorts)) {
+            return Answer.unprocessable("You must specify a positive value for ports.");
+        }
         for (JsonNode tag : body.path("tags")) {
             if (!tags.contains(tag.asText())) {
                 return Answer.unprocessable("tag " + tag.asText() + " does not exist");
             }
         }
-        if (firewalls.values().stream().anyMatch(item -> item.text("name").equals(name))) {
+        if (firewalls.values().stream()
+                .anyMatch(item ->
+                        item.text("name").equals(name) && !item.text("id").equals(id))) {
             return Answer.error(409, "conflict", "duplicate name");
         }
-        String id = uuid();
         ObjectNode json = object().put("id", id)
                 .put("name", name)
                 .put("status", "waiting")
@@ -254,7 +275,15 @@ final class FakeState {
         }
         firewalls.put(id, new Item(json, now()));
         updateFirewalls();
-        return wrapped(202, "firewall", json);
+        return wrapped(status, "firewall", json);
+    }
+
+    /** Stricter than the API's description: "0" and "all" were refused (digitalocean/doctl, 247 and 278). */
+    private static boolean hasWrongPorts(JsonNode rule) {
+        return rule.path("protocol").asText().equals("icmp")
+                ? rule.has("ports")
+                : !rule.path("ports").isTextual()
+                        || !rule.path("ports").asText().matches(PORTS);
     }
 
     private static Stream<String> problems(JsonNode rules, String target) {
@@ -262,9 +291,6 @@ final class FakeState {
         for (JsonNode rule : rules) {
             if (!rule.path("protocol").asText().matches("tcp|udp|icmp")) {
                 problems.add("protocol must be tcp, udp or icmp");
-            }
-            if (!rule.path("ports").isTextual() || !rule.path("ports").asText().matches(PORTS)) {
-                problems.add("ports must be a string: a port, a range, or 0 for all");
             }
             if (!rule.path(target).isObject() || rule.path(target).isEmpty()) {
                 problems.add(target + " must not be empty");
@@ -412,6 +438,7 @@ final class FakeState {
         Duration pendingFor = pendingEvents.getOrDefault(name, Duration.ZERO);
         FakeDroplet droplet = new FakeDroplet(id, name, vpc, order, own, now(), behavior, pendingFor, address, machine);
         droplets.put(id, droplet);
+        counted.add(droplet);
         return droplet;
     }
 
@@ -456,7 +483,8 @@ final class FakeState {
     }
 
     ObjectNode tag(String name) {
-        List<FakeDroplet> tagged = existing().stream()
+        List<FakeDroplet> tagged = counted.stream()
+                .filter(droplet -> !droplet.isGone(now().minus(COUNTED_FOR)))
                 .filter(droplet -> droplet.tags.contains(name))
                 .toList();
         ObjectNode json = object().put("name", name);
@@ -472,7 +500,7 @@ final class FakeState {
 
     /** Deletes a tag, and returns whether it existed. */
     boolean removeTag(String name) {
-        droplets.values().forEach(droplet -> droplet.tags.remove(name));
+        counted.forEach(droplet -> droplet.tags.remove(name));
         return tags.remove(name);
     }
 

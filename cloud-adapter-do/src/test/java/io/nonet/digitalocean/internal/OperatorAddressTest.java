@@ -44,7 +44,7 @@ class OperatorAddressTest {
 
     @Test
     void asksAWebServiceForThePublicAddress() throws IOException {
-        assertThat(answered(200, "203.0.113.7\n").cidr()).isEqualTo("203.0.113.7/32");
+        assertThat(answered(200, "203.0.113.7\n")).isEqualTo(new OperatorAddress("203.0.113.7/32", true));
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import io.nonet.digitalocean.internal.api.Exchange.Reply;
 import io.nonet.digitalocean.internal.api.Pauses;
 import io.nonet.digitalocean.internal.setup.MachineSetUp;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -258,6 +259,44 @@ class ReaperTest {
         catchUp(project, account.here());
 
         assertThat(account.ourDroplets()).isEqualTo(9);
+    }
+
+    @Test
+    void aCommandStartsTheRemovalOfAllOverdueRunsBeforeItWaitsForOne() {
+        account.fake.limitDroplets(30);
+        List<RunId> runs = new ArrayList<>();
+        for (String name : List.of("one", "other")) {
+            LaunchPlan plan = account.plan(name, "sgp1", Optional.empty());
+            TestingAccount.up(account.here(), plan);
+            runs.add(plan.run());
+            recorded(new RunEnd(plan.run(), project, now(), Optional.empty(), Optional.empty(), reapers.fingerprint()));
+        }
+        List<Process> slowReapers = new ArrayList<>();
+        List<Instant> starts = new ArrayList<>();
+        reapers = new Reapers(environment, account.time, (reaper, access) -> {
+            try {
+                slowReapers.add(new ProcessBuilder(
+                                "/bin/sh",
+                                "-c",
+                                "read line",
+                                Reaper.class.getName(),
+                                reaper.run().toString())
+                        .start());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            reaper.writeProcess(slowReapers.getLast().pid());
+            starts.add(now());
+        });
+        try {
+            catchUp(project, account.here());
+        } finally {
+            slowReapers.forEach(Process::destroy);
+        }
+
+        assertThat(starts).hasSameSizeAs(runs);
+        assertThat(starts.getLast()).isBefore(starts.getFirst().plusSeconds(5));
+        assertThat(now()).isBefore(starts.getFirst().plus(Duration.ofMinutes(3)));
     }
 
     @Test

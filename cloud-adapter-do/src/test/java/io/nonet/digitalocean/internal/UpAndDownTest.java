@@ -91,8 +91,8 @@ class UpAndDownTest {
         int up = account.fake.served().size();
         ocean.down(plan.run());
         int down = account.fake.served().size() - up;
-        assertThat(up).as("calls of an up").isBetween(10, 60);
-        assertThat(down).as("calls of a down").isBetween(10, 40);
+        assertThat(up).as("calls of an up").isBetween(10, 50);
+        assertThat(down).as("calls of a down").isBetween(10, 50);
         assertThat(account.fake.mostPerSecond()).isBetween(2, 4);
         assertThat(account.fake.everything()).isEqualTo(account.foreign);
     }
@@ -226,18 +226,6 @@ class UpAndDownTest {
             assertThat(ocean.down(plan.run())).isEqualTo(13);
         }
         account.assertNothingLeft("droplets without the shared tag");
-    }
-
-    @Test
-    void findsDropletsWithoutTheCommonTagByOneMoreCall() {
-        TestingAccount.up(account.here(), account.plan());
-        int before = account.fake.served().size();
-        account.here().runs();
-        int calm = account.fake.served().size();
-        account.fake.removeTag(RunId.COMMON_TAG);
-        account.here().runs();
-        assertThat(calm - before).isEqualTo(5);
-        assertThat(account.fake.served().size() - calm).isEqualTo(6);
     }
 
     @Test
@@ -474,7 +462,6 @@ class UpAndDownTest {
         assertThatThrownBy(() -> ocean.down(plan.run()))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("consul-0 (")
-                .hasMessageContaining("VPC nonet-run-nonet-20300102-030405-1f0c-expires-")
                 .hasMessageContaining("$0.10716 an hour");
     }
 

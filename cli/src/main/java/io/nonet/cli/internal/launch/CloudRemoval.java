@@ -1,7 +1,5 @@
 package io.nonet.cli.internal.launch;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -12,40 +10,84 @@ import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Removes runs on DigitalOcean, for {@code nonet down} and {@code nonet sweep}. */
 record CloudRemoval(CliContext context) {
     void down(RunId run) {
-        int removed = remove(run, Optional.empty());
+        int removed = remove(run);
         String outcome = removed == 0
                 ? "Run " + run + " has no resources on DigitalOcean; nothing to remove."
                 : "Removed run " + run + " (" + HumanText.count(removed, "resource") + "); nothing is left.";
         context.terminal().print(outcome);
     }
 
-    /** Removes all resources of a run; returns their number. If interrupted, prints what is left as last seen. */
-    private int remove(RunId run, Optional<RunResources> lastSeen) {
-        AtomicReference<Optional<RunResources>> last = new AtomicReference<>(lastSeen);
-        int removed;
-        try (InterruptHandler handler =
-                new InterruptHandler(signal -> context.terminal().say(interrupted(run, requireNonNull(last.get()))))) {
-            removed = context.droplets().account().down(run, seen -> last.set(Optional.of(seen)));
-            handler.blockIfEnding();
-        }
+    /** Removes all resources of a run; returns their number. */
+    private int remove(RunId run) {
+        int removed = tellingOfInterrupt(
+                List.of(run), progress -> context.droplets().account().down(run, progress));
         context.droplets().forget(run);
         return removed;
     }
 
+    /** Deletes the droplets of all these runs before anything that is free. Returns the failure of each run that has some left. */
+    private Map<RunId, RuntimeException> removeDroplets(List<RunId> runs) {
+        return new LinkedHashMap<>(tellingOfInterrupt(
+                runs, progress -> context.droplets().account().removeDroplets(runs, progress)));
+    }
+
+    /** Runs a removal, which reports the droplets that are left. If interrupted, prints them as last seen. */
+    private <T> T tellingOfInterrupt(List<RunId> runs, Function<Consumer<RunResources>, T> removal) {
+        Map<RunId, RunResources> last = new ConcurrentHashMap<>();
+        try (InterruptHandler handler = new InterruptHandler(_ ->
+                runs.forEach(run -> context.terminal().say(interrupted(run, Optional.ofNullable(last.get(run))))))) {
+            T result = removal.apply(seen -> last.put(seen.run(), seen));
+            handler.blockIfEnding();
+            return result;
+        }
+    }
+
     /** The message after an interrupted removal. */
     static String interrupted(RunId run, Optional<RunResources> last) {
+        String remedy = ". Remove them: nonet down --on digitalocean --run " + run;
+        if (last.isPresent() && last.get().droplets().isEmpty()) {
+            return "nonet: interrupted; run " + run + " has no droplets any more, but may have free resources" + remedy;
+        }
         return "nonet: interrupted; remaining resources of run " + run + " cost money until they are removed"
                 + last.map(seen -> ". At the last check there were: " + seen).orElse("")
-                + ". Remove them: nonet down --on digitalocean --run " + run;
+                + remedy;
+    }
+
+    /** Does something with each run that has not failed yet, and notes its failure. */
+    private static void tryEach(List<RunId> runs, Map<RunId, RuntimeException> failures, Consumer<RunId> removal) {
+        for (RunId run : runs) {
+            try {
+                if (!failures.containsKey(run)) {
+                    removal.accept(run);
+                }
+            } catch (DigitalOceanException | EnvironmentUnusableException e) {
+                failures.put(run, e);
+            }
+        }
+    }
+
+    private static void requireNone(Map<RunId, RuntimeException> failures) {
+        if (!failures.isEmpty()) {
+            throw new EnvironmentUnusableException(
+                    "Some runs could not be removed:\n"
+                            + failures.values().stream()
+                                    .map(Throwable::getMessage)
+                                    .collect(Collectors.joining("\n")),
+                    "Run this command again.");
+        }
     }
 
     /** Removes the run of a cluster that was launched from this folder. Only names other runs with the cluster's name. */
@@ -56,8 +98,14 @@ record CloudRemoval(CliContext context) {
                 .orElseGet(() -> droplets.ownRuns().stream()
                         .filter(run -> run.cluster().equals(cluster))
                         .toList());
+        if (own.size() == 1) {
+            down(own.getFirst());
+            return;
+        }
         if (!own.isEmpty()) {
-            own.forEach(this::down);
+            Map<RunId, RuntimeException> failures = removeDroplets(own);
+            tryEach(own, failures, this::down);
+            requireNone(failures);
             return;
         }
         List<RunResources> others = droplets.account().runs().stream()
@@ -87,43 +135,52 @@ record CloudRemoval(CliContext context) {
         Instant now = context.clock().instant();
         List<RunId> own = context.droplets().ownRuns();
         Map<RunId, String> due = context.droplets().dueRuns(now);
-        List<RunResources> runs = new ArrayList<>();
-        for (RunResources found : context.droplets().account().runs()) {
-            RunId run = found.run();
-            boolean isSelected = due.containsKey(run)
-                    || olderThan.map(age -> found.isOlderThan(age, now)).orElse(found.hasExpired(now));
-            if (!isSelected || !cluster.orElse(run.cluster()).equals(run.cluster())) {
-                continue;
-            }
-            if (own.contains(run) || found.hasExpired(now)) {
-                runs.add(found);
-            } else {
-                sayLeft(found);
-            }
+        Predicate<RunResources> isSelected = found -> cluster.orElse(found.run().cluster())
+                        .equals(found.run().cluster())
+                && (due.containsKey(found.run())
+                        || olderThan.map(age -> found.isOlderThan(age, now)).orElse(found.hasExpired(now)));
+        Predicate<RunResources> mayGo = found -> own.contains(found.run()) || found.hasExpired(now);
+        Map<RunId, RuntimeException> failures = new LinkedHashMap<>();
+        if (!dryRun) {
+            List<RunResources> paid = context.droplets().account().runsWithDroplets().stream()
+                    // If somebody has deleted the tag with the expiry, only the names of the free resources tell it.
+                    .filter(found -> found.expires().isPresent() || due.containsKey(found.run()))
+                    .filter(isSelected.and(mayGo))
+                    .toList();
+            paid.forEach(found -> announce("Deleting the droplets of run ", found, due));
+            List<RunId> runs = paid.stream().map(RunResources::run).toList();
+            failures.putAll(removeDroplets(runs));
+            tryEach(runs, failures, run -> context.terminal().print("Run " + run + " has no droplets any more."));
         }
-        List<String> failures = new ArrayList<>();
-        for (RunResources found : runs) {
-            RunId run = found.run();
-            String why = due.containsKey(run) ? "since " + due.get(run) : age(found);
-            context.terminal()
-                    .print((dryRun ? "Would remove run " : "Removing run ") + run + ", " + why + ": " + found + ".");
-            if (!dryRun) {
-                // If one run cannot be removed, still remove the others: they cost money.
-                try {
-                    remove(run, Optional.of(found));
-                } catch (DigitalOceanException | EnvironmentUnusableException e) {
-                    failures.add(run + ": " + e.getMessage());
+        Map<RunId, RunResources> rest = new LinkedHashMap<>();
+        try {
+            for (RunResources found : context.droplets().account().runs()) {
+                if (isSelected.and(mayGo).test(found)) {
+                    rest.put(found.run(), found);
+                } else if (isSelected.test(found)) {
+                    sayLeft(found);
                 }
             }
+        } catch (DigitalOceanException e) {
+            requireNone(failures);
+            throw e;
         }
-        if (!failures.isEmpty()) {
-            throw new EnvironmentUnusableException(
-                    "Some runs could not be removed and still cost money: " + String.join("; ", failures),
-                    "Run nonet sweep again, or remove one run: nonet down --on digitalocean --run ID.");
+        rest.values().stream()
+                .filter(found -> !failures.containsKey(found.run()))
+                .forEach(found -> announce(dryRun ? "Would remove run " : "Removing run ", found, due));
+        if (!dryRun) {
+            tryEach(List.copyOf(rest.keySet()), failures, this::remove);
         }
-        if (runs.isEmpty()) {
+        requireNone(failures);
+        if (rest.isEmpty()) {
             context.terminal().say("There is nothing to sweep on DigitalOcean.");
         }
+    }
+
+    private void announce(String action, RunResources found, Map<RunId, String> due) {
+        RunId run = found.run();
+        String why = due.containsKey(run) ? "since " + due.get(run) : age(found);
+        context.terminal().print(action + run + ", " + why + ": " + found + ".");
     }
 
     private String age(RunResources found) {

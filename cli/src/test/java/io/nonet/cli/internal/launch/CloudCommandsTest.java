@@ -22,6 +22,7 @@ import io.nonet.digitalocean.internal.LaunchPlan;
 import io.nonet.digitalocean.internal.OperatorAddress;
 import io.nonet.digitalocean.internal.Quote;
 import io.nonet.digitalocean.internal.RunId;
+import io.nonet.digitalocean.internal.api.Exchange;
 import io.nonet.digitalocean.internal.setup.MachineSetUp;
 import io.nonet.topology.Topology;
 import java.io.IOException;
@@ -182,6 +183,7 @@ class CloudCommandsTest {
     @CsvSource(delimiter = '|', textBlock = """
                     --region mars1                    | 64 | one of ams3, nyc3, sgp1, found 'mars1'
                     --region sgp1 --size m-99         | 64 | one of s-1vcpu-1gb, s-1vcpu-2gb, s-2vcpu-4gb, found 'm-99'
+                    --region nyc3 --size gpu-h100x1-80gb | 64 | size without a GPU in nyc3
                     --region sgp1 --max-cost 0.1      | 3  | $0.10716 an hour, more than
                     --region sgp1 --size boss=x       | 64 | one of the roles consul-server, nomad-server, nomad-client
                     --region sgp1 --max-cost 0        | 64 | --max-cost: expected dollars an hour above 0
@@ -395,8 +397,79 @@ class CloudCommandsTest {
         assertThat(fake.everything()).isEqualTo(foreign);
     }
 
+    @ParameterizedTest
+    @CsvSource({"GET /v2/firewalls", "GET /v2/account/keys", "GET /v2/tags", "DELETE /v2/vpcs"})
+    void sweepDeletesTheDropletsOfAllRunsBeforeItTouchesAnythingFree(String failing) {
+        fake.limitDroplets(30);
+        launch("one", "0001");
+        launch("other", "0002");
+        time.pause(Duration.ofHours(5));
+        int before = fake.served().size();
+        Instant start = time.instant();
+
+        assertThatThrownBy(() -> removal(unansweredAt(failing)).sweep(Optional.empty(), Optional.empty(), false))
+                .hasMessageContaining(failing);
+
+        assertThat(fake.served().stream()
+                        .skip(before)
+                        .takeWhile(call -> call.target().startsWith("/v2/droplets")))
+                .filteredOn(call -> call.method().equals("DELETE"))
+                .hasSize(18)
+                .allMatch(call -> call.at().isBefore(start.plusSeconds(10)));
+        removal().sweep(Optional.empty(), Optional.empty(), false);
+        assertThat(fake.everything()).isEqualTo(foreign);
+    }
+
+    @Test
+    void aDropletThatCannotBeDeletedKeepsNoOtherRunOfASweep() {
+        fake.limitDroplets(30);
+        launch("one", "0001");
+        RunId other = launch("other", "0002");
+        long stubborn = account().runs().getFirst().droplets().getFirst().id();
+        time.pause(Duration.ofHours(5));
+        Instant start = time.instant();
+
+        assertThatThrownBy(() -> removal(unansweredAt("DELETE /v2/droplets/" + stubborn))
+                        .sweep(Optional.empty(), Optional.empty(), false))
+                .hasMessageContaining("(" + stubborn + ")");
+
+        assertThat(fake.served())
+                .filteredOn(
+                        call -> call.method().equals("DELETE") && call.target().startsWith("/v2/droplets/"))
+                .hasSize(17)
+                .allMatch(call -> call.at().isBefore(start.plusSeconds(10)));
+        assertThat(fake.everything()).noneMatch(resource -> resource.contains(other.toString()));
+    }
+
+    @Test
+    void sweepKeepsARunWhoseDropletsHaveLostTheTagWithTheirExpiry() {
+        RunId run = launch("nonet", "0001");
+        fake.removeTag(
+                "nonet:expires-" + run.started().plus(Duration.ofHours(4)).getEpochSecond());
+        Set<String> running = fake.everything();
+        time.pause(Duration.ofHours(2));
+
+        removal().sweep(Optional.empty(), Optional.empty(), false);
+
+        assertThat(fake.everything()).isEqualTo(running);
+    }
+
+    private Exchange unansweredAt(String failing) {
+        return call -> {
+            if (call.toString().startsWith(failing)) {
+                throw new IOException("arranged");
+            }
+            return fake.directly().send(call);
+        };
+    }
+
     private CloudRemoval removal() {
-        DropletProvisioner droplets = DropletProvisioner.of(this::account, folder);
+        return removal(fake.directly());
+    }
+
+    private CloudRemoval removal(Exchange exchange) {
+        DropletProvisioner droplets =
+                DropletProvisioner.of(() -> new DigitalOcean(exchange, time, time, folder), folder);
         return new CloudRemoval(new CliContext(
                 terminal.terminal(), time, folder, environment, context().engine(), droplets, (found, cluster) -> {}));
     }

@@ -16,7 +16,7 @@ public final class ApiAccess {
     /** What a token must allow, as the end of a sentence. From {@code security} of each operation in DigitalOcean's API description. */
     static final String SCOPES =
             "Full Access, or these scopes: account:read, actions:read, image:read, regions:read, sizes:read,"
-                    + " droplet:create, droplet:read, droplet:update, droplet:delete, firewall:create, firewall:read, firewall:delete,"
+                    + " droplet:create, droplet:read, droplet:update, droplet:delete, firewall:create, firewall:read, firewall:update, firewall:delete,"
                     + " ssh_key:create, ssh_key:read, ssh_key:delete, tag:create, tag:read, tag:delete, vpc:create, vpc:read, vpc:delete.";
 
     /** The environment variable with another address of the API, such as that of a proxy. */

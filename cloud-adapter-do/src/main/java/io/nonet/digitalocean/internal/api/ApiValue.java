@@ -2,6 +2,7 @@ package io.nonet.digitalocean.internal.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.math.BigDecimal;
@@ -135,7 +136,12 @@ public interface ApiValue {
      * @param regions the slugs of the regions that have it
      * @param available whether new droplets can have this size
      */
-    record Size(String slug, BigDecimal priceHourly, List<String> regions, boolean available) implements ApiValue {
+    record Size(
+            String slug,
+            BigDecimal priceHourly,
+            List<String> regions,
+            boolean available,
+            @Nullable JsonNode gpuInfo) implements ApiValue {
         public Size {
             regions = List.copyOf(regions);
         }
@@ -144,6 +150,11 @@ public interface ApiValue {
         public boolean isIn(String region) {
             return available && regions.contains(region);
         }
+
+        public boolean hasGpu() {
+            return slug.startsWith("gpu")
+                    || (gpuInfo != null && gpuInfo.path("count").asInt(0) > 0);
+        }
     }
 
     /** A public SSH key of the account, for new droplets. */
@@ -151,11 +162,17 @@ public interface ApiValue {
 
     /** A tag of resources. */
     record Tag(String name, @Nullable Resources resources) implements Named {
-        public record Resources(int count) implements ApiValue {}
+        public record Resources(int count, @Nullable Resources droplets) implements ApiValue {}
 
-        /** The number of resources with the tag; -1 if the API does not say. */
+        /** The number of resources with the tag, which the API may update late; -1 if it does not say. */
         public int count() {
             return resources == null ? -1 : resources.count();
+        }
+
+        /** Whether all that it counts are droplets, and not volumes or images. */
+        public boolean countsOnlyDroplets() {
+            Resources droplets = resources == null ? null : resources.droplets();
+            return droplets != null && droplets.count() == count();
         }
     }
 

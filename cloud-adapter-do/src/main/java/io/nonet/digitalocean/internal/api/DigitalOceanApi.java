@@ -21,13 +21,12 @@ import io.nonet.digitalocean.internal.api.Exchange.Reply;
 import io.nonet.digitalocean.internal.api.Pauses.Retries;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -39,28 +38,30 @@ import java.util.function.Supplier;
  * {@link DigitalOceanException}. Safe for use by several threads.
  */
 public final class DigitalOceanApi {
-    /** The time between the starts of two calls. It allows 200 calls a minute, and the API 250. */
-    private static final Duration INTERVAL = Duration.ofMillis(300);
-    /** The most calls that reach the API within a second, even if some are delayed on their way. */
-    private static final int MOST_PER_SECOND = 4;
-
     private static final String PATH = "[A-Za-z0-9/_.~?&=%:+,-]+";
 
-    /** The API's value for all ports. Ports must be strings there, not numbers. */
-    private static final String ALL_PORTS = "0";
+    /** The API reports all ports as "0", but has refused that in requests (digitalocean/doctl, issue 247). */
+    private static final String ALL_PORTS = "1-65535";
 
     private final Exchange exchange;
-    private final Pauses pauses;
-    /** When the last calls ended, oldest first. */
-    private final Deque<Long> lastEnds = new ArrayDeque<>();
+    private final Throttle throttle;
+    private final Pauses beforeRetries;
 
-    private long nextCall;
     private volatile int callsLeft = Integer.MAX_VALUE;
 
     public DigitalOceanApi(Exchange exchange, Pauses pauses) {
+        this(exchange, new Throttle(pauses), pauses);
+    }
+
+    private DigitalOceanApi(Exchange exchange, Throttle throttle, Pauses beforeRetries) {
         this.exchange = exchange;
-        this.pauses = pauses;
-        this.nextCall = pauses.nanos();
+        this.throttle = throttle;
+        this.beforeRetries = beforeRetries;
+    }
+
+    /** The same API with other pauses before it repeats a call. The calls of both count together for the rate. */
+    public DigitalOceanApi waitingBy(Pauses pauses) {
+        return new DigitalOceanApi(exchange, throttle, pauses);
     }
 
     /** The number of calls that the token has left this hour; the largest number if no answer has said it yet. */
@@ -96,17 +97,58 @@ public final class DigitalOceanApi {
         });
     }
 
-    /** The droplets with a tag; empty if the tag does not exist. */
+    /** The droplets with a tag, except those with a GPU; empty if the tag does not exist. */
     public List<Droplet> droplets(String tag) {
         return allPagesOrEmpty("/v2/droplets?tag_name=" + encoded(tag), "droplets", Droplet.class);
     }
 
-    /** Whether a droplet has this tag. */
+    /** Does the same, and hands on each page before it asks for the next. */
+    public void listDropletsOnce(String tag, Consumer<Droplet> found) {
+        forEachPage(
+                "/v2/droplets?tag_name=" + encoded(tag),
+                call -> orIfNotFound("", () -> readPage(call, "droplets", Droplet.class, found)));
+    }
+
+    /** Does the same for droplets with a GPU, which the API cannot list by a tag. */
+    public void listGpuDropletsOnce(String tag, Consumer<Droplet> found) {
+        listGpuDropletsOnce(droplet -> {
+            if (droplet.tags().contains(tag)) {
+                found.accept(droplet);
+            }
+        });
+    }
+
+    private void listGpuDropletsOnce(Consumer<Droplet> found) {
+        forEachPage("/v2/droplets?type=gpus", call -> readPage(call, "droplets", Droplet.class, found));
+    }
+
+    /** All droplets of the account. Those with a GPU are missing if their list fails, which must not hide the others. */
+    public List<Droplet> droplets() {
+        List<Droplet> all = new ArrayList<>(allPages("/v2/droplets", "droplets", Droplet.class));
+        try {
+            listGpuDropletsOnce(all::add);
+        } catch (DigitalOceanException e) {
+            // Their runs are still found by their VPCs.
+        }
+        return all;
+    }
+
+    /** Whether a droplet has this tag, with or without a GPU. */
     public boolean hasDropletsOnce(String tag) {
         Call call = Call.get("/v2/droplets?per_page=1&tag_name=" + encoded(tag));
-        return orIfNotFound(
-                false,
-                () -> !readAll(call, once(call), "droplets", Droplet.class).isEmpty());
+        List<Droplet> found =
+                orIfNotFound(new ArrayList<>(), () -> readAll(call, once(call), "droplets", Droplet.class));
+        try {
+            if (found.isEmpty()) {
+                listGpuDropletsOnce(tag, found::add);
+            }
+        } catch (DigitalOceanException e) {
+            // An account that may not list GPUs has none.
+            if (e.isTransient()) {
+                throw e;
+            }
+        }
+        return !found.isEmpty();
     }
 
     /** Creates droplets. They are {@code new}, and have no addresses yet. */
@@ -195,6 +237,16 @@ public final class DigitalOceanApi {
      * @param operator the address that may connect by SSH, in CIDR notation
      */
     public Firewall createFirewall(String name, String tag, String operator) {
+        return object(Call.post("/v2/firewalls", firewall(name, tag, operator)), "firewall", Firewall.class);
+    }
+
+    /** Replaces all rules of a firewall by those of {@link #createFirewall}. */
+    public void updateFirewall(Firewall firewall, String tag, String operator) {
+        Call call = Call.put("/v2/firewalls/" + firewall.id(), firewall(firewall.name(), tag, operator));
+        object(call, "firewall", Firewall.class);
+    }
+
+    private static ObjectNode firewall(String name, String tag, String operator) {
         ObjectNode body = Json.object().put("name", name);
         ArrayNode inbound = body.putArray("inbound_rules");
         ArrayNode outbound = body.putArray("outbound_rules");
@@ -204,12 +256,16 @@ public final class DigitalOceanApi {
             addRule(outbound, protocol, ALL_PORTS, "destinations", "addresses", "0.0.0.0/0", "::/0");
         }
         body.putArray("tags").add(tag);
-        return object(Call.post("/v2/firewalls", body), "firewall", Firewall.class);
+        return body;
     }
 
     private static void addRule(
             ArrayNode rules, String protocol, String ports, String peers, String kind, String... values) {
-        ObjectNode rule = rules.addObject().put("protocol", protocol).put("ports", ports);
+        ObjectNode rule = rules.addObject().put("protocol", protocol);
+        // The API has refused a rule for ICMP with ports (digitalocean/doctl, pull request 278).
+        if (!protocol.equals("icmp")) {
+            rule.put("ports", ports);
+        }
         List.of(values).forEach(rule.putObject(peers).putArray(kind)::add);
     }
 
@@ -244,24 +300,30 @@ public final class DigitalOceanApi {
             }
             return convert(call, reply, node, type);
         };
-        return call.method().equals("GET") ? repeat(attempt) : attempt.get();
+        return call.method().equals("POST") ? attempt.get() : repeat(attempt);
     }
 
     /** Gets all pages of a list, and returns the content of their arrays {@code field}. */
     private <T> List<T> allPages(String path, String field, Class<T> type) {
         List<T> all = new ArrayList<>();
+        forEachPage(path, call -> repeat(() -> readPage(call, field, type, all::add)));
+        return List.copyOf(all);
+    }
+
+    /** @param read makes the call for a page, and returns the path of the next */
+    private static void forEachPage(String path, Function<Call, String> read) {
         Set<String> seen = new HashSet<>();
         String page = path + (path.contains("?") ? "&" : "?") + "per_page=200";
         while (!page.isEmpty() && seen.add(page)) {
-            Call call = Call.get(page);
-            page = repeat(() -> {
-                Reply reply = once(call);
-                String next = nextPage(call, reply);
-                all.addAll(readAll(call, reply, field, type));
-                return next;
-            });
+            page = read.apply(Call.get(page));
         }
-        return List.copyOf(all);
+    }
+
+    private <T> String readPage(Call call, String field, Class<T> type, Consumer<T> found) {
+        Reply reply = once(call);
+        String next = nextPage(call, reply);
+        readAll(call, reply, field, type).forEach(found);
+        return next;
     }
 
     /** Does the same; empty if the resource does not exist. */
@@ -297,7 +359,7 @@ public final class DigitalOceanApi {
     }
 
     private <T> T repeat(Supplier<T> attempt) {
-        Retries retries = new Retries(pauses);
+        Retries retries = new Retries(beforeRetries);
         while (true) {
             try {
                 return attempt.get();
@@ -308,34 +370,20 @@ public final class DigitalOceanApi {
     }
 
     private Reply once(Call call) {
-        awaitTurn();
+        throttle.awaitTurn();
         Reply reply;
         try {
             reply = exchange.send(call);
         } catch (IOException e) {
             throw DigitalOceanException.unanswered(call, e);
         } finally {
-            callEnded();
+            throttle.callEnded();
         }
         reply.number("ratelimit-remaining").ifPresent(left -> callsLeft = left);
         if (reply.status() / 100 != 2) {
             throw DigitalOceanException.refused(call, reply);
         }
         return reply;
-    }
-
-    private synchronized void awaitTurn() {
-        pauses.pause(Duration.ofNanos(nextCall - pauses.nanos()));
-        nextCall = pauses.nanos() + INTERVAL.toNanos();
-    }
-
-    /** A call may have reached the API only just before its end, so a second counts from there. */
-    private synchronized void callEnded() {
-        lastEnds.add(pauses.nanos());
-        if (lastEnds.size() == MOST_PER_SECOND) {
-            nextCall =
-                    Math.max(nextCall, lastEnds.remove() + Duration.ofSeconds(1).toNanos());
-        }
     }
 
     /** The path of the next page; empty on the last. Leaves out the host, so that the token is sent to no other server. */
@@ -353,13 +401,27 @@ public final class DigitalOceanApi {
     }
 
     private static <T> List<T> readAll(Call call, Reply reply, String field, Class<T> type) {
-        JsonNode node = reply.json().path(field);
-        if (!node.isArray()) {
+        JsonNode answer = reply.json();
+        JsonNode node = answer.path(field);
+        if (!node.isArray() && !isEmptyList(answer, node)) {
             throw DigitalOceanException.unexpected(call, "an object with a list of " + field, reply);
         }
         List<T> items = new ArrayList<>();
-        node.forEach(item -> items.add(convert(call, reply, item, type)));
+        for (JsonNode item : node) {
+            if (!item.isNull()) {
+                items.add(convert(call, reply, item, type));
+            }
+        }
         return items;
+    }
+
+    /**
+     * The API's description lets an empty list be null, or absent. Any other JSON lacks the list, too, and must not be taken for an account
+     * without droplets, so the rest of the answer has to agree.
+     */
+    private static boolean isEmptyList(JsonNode answer, JsonNode list) {
+        boolean isAbsent = list.isMissingNode() && (answer.has("meta") || answer.has("links"));
+        return (list.isNull() || isAbsent) && answer.path("meta").path("total").asInt(0) == 0;
     }
 
     private static <T> T convert(Call call, Reply reply, JsonNode node, Class<T> type) {

@@ -43,6 +43,10 @@ public interface Exchange {
             return new Call("POST", path, Optional.of(body));
         }
 
+        static Call put(String path, JsonNode body) {
+            return new Call("PUT", path, Optional.of(body));
+        }
+
         /** Returns a text such as {@code GET /v2/droplets}, for messages. */
         @Override
         public String toString() {

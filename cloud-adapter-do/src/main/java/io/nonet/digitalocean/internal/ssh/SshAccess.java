@@ -3,6 +3,7 @@ package io.nonet.digitalocean.internal.ssh;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.observe.internal.FileErrors;
 import io.nonet.observe.internal.OwnerOnly;
 import java.io.IOException;
@@ -52,6 +53,7 @@ public final class SshAccess implements AutoCloseable {
     private final SshClient client;
     private final HostKeys hostKeys;
     private final List<Runnable> closers = new CopyOnWriteArrayList<>();
+    private volatile Runnable onSilence = () -> {};
 
     /**
      * Connects to nothing yet.
@@ -101,9 +103,17 @@ public final class SshAccess implements AutoCloseable {
             if (session != null) {
                 session.close(true);
             }
+            if (session == null && TimeoutRetry.isTimeout(e)) {
+                onSilence.run();
+            }
             String why = hostKeys.refusal(address.host(), address.port()).orElse(String.valueOf(e.getMessage()));
             throw new IOException("no SSH session with " + address + " within " + limit.toMillis() + " ms: " + why, e);
         }
+    }
+
+    /** Sets what runs each time that a machine neither accepts nor refuses a connection, as behind a firewall. It must not block. */
+    public void onSilence(Runnable listener) {
+        onSilence = listener;
     }
 
     void onClose(Runnable closer) {

@@ -8,6 +8,7 @@ import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -229,7 +230,8 @@ public record SshMachine(
     public Optional<String> silence() {
         return link.isSilent() && !power.isOff()
                 ? Optional.of("SSH to " + link + " was silent for over " + TimeoutRetry.LIMIT.toSeconds()
-                        + " s. Its firewall admits only the address from which it was launched")
+                        + " s. Its firewall admits only one address. If yours has changed, set " + ApiAccess.TOKEN
+                        + ", and NONET_OPERATOR if you chose the address yourself")
                 : Optional.empty();
     }
 

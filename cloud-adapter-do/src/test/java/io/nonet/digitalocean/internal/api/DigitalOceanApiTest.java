@@ -71,6 +71,27 @@ class DigitalOceanApiTest {
         assertThat(calls).containsOnly("GET /v2/tags?per_page=200");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"droplets\":null}",
+                "{\"droplets\":null,\"links\":null,\"meta\":{\"total\":0}}",
+                "{\"links\":{},\"meta\":{\"total\":0}}",
+                "{\"meta\":{}}",
+                "{\"droplets\":[null]}"
+            })
+    void takesANullOrAbsentListForAnEmptyOne(String body) {
+        replies(200, body);
+        assertThat(api.droplets("t")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "", "{\"status\":\"ok\"}", "{\"droplets\":null,\"meta\":{\"total\":3}}"})
+    void takesNoOtherAnswerForAnAccountWithoutDroplets(String body) {
+        replies(200, body);
+        assertThatThrownBy(() -> api.hasDropletsOnce("t")).isInstanceOf(DigitalOceanException.class);
+    }
+
     @Test
     void endsIfPagesLinkToEachOther() {
         replies(200, "{\"tags\":[],\"links\":{\"pages\":{\"next\":\"https://x.example/v2/tags?page=2\"}}}");

@@ -383,6 +383,27 @@ class SshMachineTest {
         }
     }
 
+    /** Linux drops the packets of further connections once a listener's queue is full, as a firewall does. */
+    @Test
+    void tellsOfAMachineThatNeitherAcceptsNorRefusesAConnection() throws IOException {
+        AtomicInteger silences = new AtomicInteger();
+        access.onSilence(silences::incrementAndGet);
+        SshAddress address;
+        try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket first = new Socket(full.getInetAddress(), full.getLocalPort());
+                Socket second = new Socket(full.getInetAddress(), full.getLocalPort())) {
+            assertThat(List.of(first, second)).allMatch(Socket::isConnected);
+            address = new SshAddress("127.0.0.1", full.getLocalPort());
+            assertThatThrownBy(() -> access.connect(address, Duration.ofMillis(300)))
+                    .isInstanceOf(IOException.class);
+        }
+        assertThat(silences).hasValue(1);
+
+        assertThatThrownBy(() -> access.connect(address, Duration.ofSeconds(10)))
+                .isInstanceOf(IOException.class);
+        assertThat(silences).as("after a refusal").hasValue(1);
+    }
+
     @Test
     void machineWithoutSshServerIsDown() throws IOException {
         int free;
