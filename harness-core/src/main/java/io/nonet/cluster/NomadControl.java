@@ -31,10 +31,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Implements {@link AgentControl} for the Nomad agents of a running cluster. */
 record NomadControl(Cluster cluster) implements AgentControl {
     private static final String CATALOG = "Consul's catalog, service ";
+
+    /** Nomad adds a constraint on this attribute to each group with a service in Consul. */
+    private static final String CONSUL_ATTRIBUTE = "consul.version";
+
+    /** A client looks for Consul every 15 s, and tells the servers 5 to 10 s later. The rest is for the agents' start. */
+    private static final Duration FINDING_CONSUL = Duration.ofSeconds(15 + 10 + 3);
+
+    /** Such as "run: nomad: (pid 9) 12s". */
+    private static final Pattern RUNNING_FOR = Pattern.compile("^run: [^;]*?\\) (\\d+)s");
 
     @Override
     public List<NodeSpec> gossiping() {
@@ -128,7 +138,9 @@ record NomadControl(Cluster cluster) implements AgentControl {
         Parallel.map(
                 topology.nomadClients(),
                 client -> cluster.nomad(client).stale().status().leader());
-        if (VersionFacts.RESTARTED_CLIENT_INITIALIZES.holdsIn(topology)) {
+        // Until a restarted client has registered, the servers list what it offered before. With the user's own ACLs it may refuse to tell.
+        if (!ClusterCredentials.of(cluster).hasVerbatimFiles()
+                || VersionFacts.RESTARTED_CLIENT_INITIALIZES.holdsIn(topology)) {
             List<String> unregistered = Parallel.map(topology.nomadClients(), this::missingRegistration).stream()
                     .flatMap(Optional::stream)
                     .toList();
@@ -138,9 +150,38 @@ record NomadControl(Cluster cluster) implements AgentControl {
         }
         List<NodeStub> registered = cluster.nomad().nodes().list();
         List<String> drained = ClusterDirectory.of(cluster).readDrained();
-        return topology.nomadClients().stream()
-                .flatMap(client -> registrationProblems(topology, client, registered, drained).stream())
+        return Parallel.map(topology.nomadClients(), client -> Stream.concat(
+                                registrationProblems(topology, client, registered, drained).stream(),
+                                consulProblem(client, registered).stream())
+                        .toList())
+                .stream()
+                .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Whether the servers know that a client has found its Consul agent. Until then they place no service of Consul's on it. */
+    Optional<String> consulProblem(NodeSpec client, List<NodeStub> registered) {
+        boolean isMissing = client.runs(Agent.CONSUL)
+                && registered.stream()
+                        .filter(node -> node.name().equals(client.name()) && node.isReady())
+                        .flatMap(node -> cluster.nomad().nodes().read(node.id()).stream())
+                        .anyMatch(node -> !node.attributes().containsKey(CONSUL_ATTRIBUTE));
+        return isMissing && mayStillFindConsul(client)
+                ? Optional.of(client.name() + ": its Nomad client has not found Consul yet, and lacks the attribute "
+                        + CONSUL_ATTRIBUTE + ". If this lasts, run nonet restart --name " + cluster.name() + " "
+                        + client.name() + " nomad.")
+                : Optional.empty();
+    }
+
+    /** The user's own files may keep it from that for good, as by a token or an address. Then it gets one more look after either agent's start. */
+    private boolean mayStillFindConsul(NodeSpec client) {
+        if (!ClusterCredentials.of(cluster).hasVerbatimFiles()
+                && cluster.topology().configuration().isEmpty()) {
+            return true;
+        }
+        return Stream.of(Service.NOMAD, Service.CONSUL)
+                .map(service -> RUNNING_FOR.matcher(Machine.of(cluster, client).services().status(service)))
+                .anyMatch(status -> status.find() && Long.parseLong(status.group(1)) < FINDING_CONSUL.toSeconds());
     }
 
     /** A client learns the interval of its heartbeats from the answer to its registration. */

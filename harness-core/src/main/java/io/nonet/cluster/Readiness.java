@@ -48,6 +48,7 @@ import org.awaitility.core.TerminalFailureException;
  *       it found unhealthy again, and the leader for its voters;
  *   <li>a write to Consul's key/value store and a consistent read of it succeed;
  *   <li>every Nomad client is ready, eligible and has all its drivers healthy. Its earlier registrations, if any, are down;
+ *   <li>the servers know that each client has found Consul, unless the user's own files keep it from that;
  *   <li>Consul's catalog lists every Nomad server and client;
  *   <li>with Connect, the mesh has its certificate authority;
  *   <li>with Vault, that is unsealed and admits Nomad, and every client has found it.

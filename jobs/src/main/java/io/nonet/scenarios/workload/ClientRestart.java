@@ -23,8 +23,10 @@ import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Gives the Nomad clients and their Docker engines new settings, restarts them, and waits until they are ready. */
 final class ClientRestart {
@@ -55,9 +57,19 @@ final class ClientRestart {
         login.flatMap(DockerLogin::warning).ifPresent(text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text));
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
+        Map<NodeSpec, List<String>> found = Parallel.byItem(clients, client -> foundServices(cluster, client));
         Parallel.forEach(clients, client -> configure(cluster, Machine.of(cluster, client), registry, files));
         await("clients with the new settings", TIMEOUT)
-                .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)));
+                .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)
+                        && foundServices(cluster, client).containsAll(found.getOrDefault(client, List.of()))));
+    }
+
+    /** A client that misses Consul or Vault at its start registers without its attribute, and gets no job that needs it. */
+    private static List<String> foundServices(Cluster cluster, NodeSpec client) {
+        return cluster.nomad().nodes().current(client.name()).stream()
+                .flatMap(node -> cluster.nomad().nodes().read(node.id()).stream())
+                .flatMap(node -> Stream.of("consul.version", "vault.version").filter(node.attributes()::containsKey))
+                .toList();
     }
 
     private static boolean hasSettings(Cluster cluster, String settingsId, NodeSpec client) {

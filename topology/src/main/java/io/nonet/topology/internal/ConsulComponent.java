@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.Versions;
@@ -19,6 +20,22 @@ public abstract class ConsulComponent implements Component {
     static final int GRPC_TLS = 8503;
 
     private static final int OFF = -1;
+
+    /** Consul elects a leader within 2 s times its Raft multiplier, and Nomad waits 5 s for an answer of Consul. */
+    private static final int LAST_QUICK_MULTIPLIER = 2;
+
+    /**
+     * Holds Nomad back at the machine's first start, until Consul has a leader. A Nomad server registers in Consul at once, and without a
+     * leader that locks the agent's state. The client in the same process then gets no answer from Consul, and asks again only after 15 s.
+     */
+    private static final String AWAIT_LEADER = """
+            [ -e /var/lib/nonet-booted ] || timeout 25 sh -c '
+                ask() { path=$1 && shift && curl -fs --cacert %s --cert %s --key %s "$@" "https://127.0.0.1:%d/v1/$path"; }
+                /usr/local/lib/nonet/wait-for port %<d
+                # The agent itself may try its joins again only after 30 s.
+                for server; do until ask agent/join/$server -X PUT; do sleep 0.3; done; done
+                until ask status/leader | grep -q :; do sleep 0.3; done' sh %s
+            """;
 
     ConsulComponent() {}
 
@@ -105,6 +122,19 @@ public abstract class ConsulComponent implements Component {
         config.put("disable_update_check", true);
         config.put("leave_on_terminate", false);
         config.put("log_level", "INFO");
+        // With ACLs, Nomad waits for its token, which needs a leader.
+        if (files.node.is(Role.NOMAD_SERVER)
+                && files.node.is(Role.NOMAD_CLIENT)
+                && !topology.acl()
+                && topology.raftMultiplier() > LAST_QUICK_MULTIPLIER) {
+            String script = AWAIT_LEADER.formatted(
+                    NodeFiles.CA_FILE,
+                    NodeFiles.CERTIFICATE_FILE,
+                    NodeFiles.KEY_FILE,
+                    Port.CONSUL_HTTPS.number(),
+                    String.join(" ", servers));
+            files.file(ApiProxy.script(Agent.NOMAD), script, NodeFiles.PUBLIC);
+        }
     }
 
     /** Sets or removes the keys of a configuration that only some versions of Consul know. */
