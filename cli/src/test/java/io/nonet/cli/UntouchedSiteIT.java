@@ -19,10 +19,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterAll;
@@ -150,6 +153,54 @@ class UntouchedSiteIT {
             + CALLER.formatted("pull", "", "docker", "image = \"SITE/shop:1\"", "")
             + "}";
 
+    /** A group that prints curl's version and ends, from its name and more of its configuration. */
+    private static final String PRINTER = """
+            group "%%s" {
+              restart { attempts = 0 }
+              task "t" {
+                driver = "docker"
+                config {
+                  image   = "%s"
+                  command = "/usr/bin/curl"
+                  args    = ["--version"]
+                  %%s
+                }
+                resources {
+                  cpu    = 20
+                  memory = 32
+                }
+              }
+            }
+            """.formatted(IMAGE);
+
+    /** What makes a client's engine call the site, or need what a client lacks, by the name of its group. */
+    private static final Map<String, String> OF_THE_ENGINE = Map.of(
+            "syslog-tls", logging("syslog", "syslog-address = \"tcp+tls://SITE\"\nsyslog-tls-skip-verify = true"),
+            "splunk", logging("splunk", "splunk-url = \"https://SITE\"\nsplunk-token = \"" + SECRET + "\""),
+            "fluentd", logging("fluentd", "fluentd-address = \"SITE\""),
+            "gelf", logging("gelf", "gelf-address = \"udp://SITE\""),
+            "loki", logging("loki", "loki-url = \"https://me:" + SECRET + "@SITE/push\""),
+            "journald", logging("journald", ""),
+            "plugin", "volume_driver = \"rexray\"\nvolumes = [\"data:/data\"]",
+            "nfs", """
+                    mount {
+                      target = "/media"
+                      source = "media"
+                      volume_options {
+                        driver_config {
+                          options {
+                            type   = "nfs"
+                            o      = "addr=HOST,port=8080"
+                            device = ":/media"
+                          }
+                        }
+                      }
+                    }""");
+
+    private static String logging(String driver, String options) {
+        return "logging {\ntype = \"" + driver + "\"\nconfig {\n" + options + "\n}\n}";
+    }
+
     private static TestingSite production;
 
     @BeforeAll
@@ -181,7 +232,6 @@ class UntouchedSiteIT {
 
             List<String> calls = callInEachWay();
 
-            // The log driver may connect, but sends nothing.
             assertThat(calls)
                     .contains("tcp GET /artifact HTTP/1.1", "tcp TLS")
                     .allMatch(call -> call.matches("tcp ((GET|HEAD) /artifact .*|TLS|)"));
@@ -190,6 +240,47 @@ class UntouchedSiteIT {
         } finally {
             nonet("down");
         }
+    }
+
+    @Test
+    void theEngineCallsNobodyOutsideForAJobWhichStillRunsAndKeepsItsLogs() throws Exception {
+        Map<String, String> groups = new HashMap<>(OF_THE_ENGINE);
+        groups.put("mistyped", logging("gelf", "gelf-address = \"udp://SITE\"\ngelf-compresion = \"none\""));
+        groups.put("inside", logging("syslog", "syslog-address = \"udp://127.0.0.1:5140\""));
+        String job = groups.entrySet().stream()
+                .map(group -> PRINTER.formatted(group.getKey(), group.getValue()))
+                .collect(Collectors.joining("", "job \"engine\" {\ntype = \"sysbatch\"\n", "}"))
+                .replace("SITE", production.endpoint())
+                .replace("HOST", production.address);
+        try {
+            nonet("up", "--layout", "single");
+            importImage();
+            nonet("exec", "node-0", "--", "perl", "-e", LISTENER, "127.0.0.1:5140");
+            nonet("restart", "node-0", "dockerd");
+
+            onNode("echo '" + job + "' | nomad job run -detach -");
+            awaitEnd("engine", groups.size());
+            String image = production.endpoint() + "/shop:1";
+            String push = onNode("docker tag " + IMAGE + " " + image + " && docker push " + image + " 2>&1");
+
+            assertThat(production.calls()).isEmpty();
+            assertThat(OF_THE_ENGINE.keySet())
+                    .allSatisfy(group -> assertThat(onAllocation(group, "logs")).contains("Protocols:"));
+            assertThat(onAllocation("mistyped", "status")).contains("gelf-compresion");
+            assertThat(calls()).containsExactly("udp");
+            assertThat(push).contains("--allow " + production.address);
+            assertThat(nonet("status"))
+                    .contains("syslog at " + production.address, "nfs", "rexray")
+                    .doesNotContain(SECRET);
+        } finally {
+            nonet("down");
+        }
+    }
+
+    private String onAllocation(String group, String command) throws Exception {
+        return onNode(
+                "nomad alloc %s $(nomad job allocs -t '{{range .}}{{if eq .TaskGroup \"%s\"}}{{.ID}}{{end}}{{end}}' engine)"
+                        .formatted(command, group));
     }
 
     @Test
@@ -236,18 +327,26 @@ class UntouchedSiteIT {
 
     /** Runs the job as users do, with Nomad's own command, and returns what has arrived. */
     private List<String> callInEachWay() throws Exception {
-        onNode("ldd /usr/bin/curl | grep -o '/[^ ]*' | tar -chf - /usr/bin/curl -T - | docker import - " + IMAGE);
+        importImage();
         onNode("echo '" + CALLERS.replace("SITE", production.endpoint()) + "' | nomad job run -detach -");
         onNode("bash -c 'echo datagram >/dev/udp/" + production.address + "/" + TestingSite.PORT + "'");
+        awaitEnd("callers", WAYS.size() + 2);
+        return production.calls();
+    }
+
+    private void importImage() throws Exception {
+        onNode("ldd /usr/bin/curl | grep -o '/[^ ]*' | tar -chf - /usr/bin/curl -T - | docker import - " + IMAGE);
+    }
+
+    private void awaitEnd(String job, int allocations) {
         await().atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(
-                                onNode("nomad job allocs -t '{{range .}}{{println .ClientStatus}}{{end}}' callers")
+                                onNode("nomad job allocs -t '{{range .}}{{println .ClientStatus}}{{end}}' " + job)
                                         .strip()
                                         .lines())
-                        .hasSize(WAYS.size() + 2)
+                        .hasSize(allocations)
                         .allMatch(List.of("complete", "failed")::contains));
-        return production.calls();
     }
 
     @Test

@@ -138,7 +138,8 @@ record NomadControl(Cluster cluster) implements AgentControl {
         Parallel.map(
                 topology.nomadClients(),
                 client -> cluster.nomad(client).stale().status().leader());
-        // Until a restarted client has registered, the servers list what it offered before. With the user's own ACLs it may refuse to tell.
+        // Until a restarted client has registered, the servers list what it offered before. With the user's own ACLs it
+        // may refuse to tell.
         if (!ClusterCredentials.of(cluster).hasVerbatimFiles()
                 || VersionFacts.RESTARTED_CLIENT_INITIALIZES.holdsIn(topology)) {
             List<String> unregistered = Parallel.map(topology.nomadClients(), this::missingRegistration).stream()
@@ -150,10 +151,12 @@ record NomadControl(Cluster cluster) implements AgentControl {
         }
         List<NodeStub> registered = cluster.nomad().nodes().list();
         List<String> drained = ClusterDirectory.of(cluster).readDrained();
-        return Parallel.map(topology.nomadClients(), client -> Stream.concat(
-                                registrationProblems(topology, client, registered, drained).stream(),
-                                consulProblem(client, registered).stream())
-                        .toList())
+        return Parallel.map(
+                        topology.nomadClients(),
+                        client -> Stream.concat(
+                                        registrationProblems(topology, client, registered, drained).stream(),
+                                        consulProblem(client, registered).stream())
+                                .toList())
                 .stream()
                 .flatMap(List::stream)
                 .toList();
@@ -180,7 +183,8 @@ record NomadControl(Cluster cluster) implements AgentControl {
             return true;
         }
         return Stream.of(Service.NOMAD, Service.CONSUL)
-                .map(service -> RUNNING_FOR.matcher(Machine.of(cluster, client).services().status(service)))
+                .map(service -> RUNNING_FOR.matcher(
+                        Machine.of(cluster, client).services().status(service)))
                 .anyMatch(status -> status.find() && Long.parseLong(status.group(1)) < FINDING_CONSUL.toSeconds());
     }
 

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ public record AdaptedJob(
      * @throws JobFileException if the file is wrong, or is a template
      */
     public static AdaptedJob of(JobFile file, Function<JobFile, JobSpec> parser) {
-        return parse(file, parser, Rewrite.IF_REFUSED).adapted();
+        return parse(file, parser, Rewrite.IF_REFUSED).adapted(UnaryOperator.identity());
     }
 
     /** Reads a job for a cluster of this topology. Unless a version was chosen, newer settings are left out or translated. */
@@ -80,10 +81,11 @@ public record AdaptedJob(
                 .withSettingsOf(isDefault ? file.hcl() : "")
                 .caveats(fact -> isDefault || fact.holdsIn(topology));
         job = job.with(file.needs(), job.spec, new Substitutes(false, List.of(), caveats));
+        UnaryOperator<AdaptedJob> keptInside = own -> EngineSubstitutes.of(own, topology);
         return TopologyParts.of(topology).like().isEmpty()
-                ? job.adapted()
+                ? job.adapted(keptInside)
                 : NeutralSubstitutes.ofDrivers(
-                        NeutralSubstitutes.ofVariables(job, topology).adapted(), topology);
+                        NeutralSubstitutes.ofVariables(job, topology).adapted(keptInside), topology);
     }
 
     /** When a file with newer syntax is rewritten. */
@@ -93,9 +95,10 @@ public record AdaptedJob(
         ALWAYS
     }
 
-    private AdaptedJob adapted() {
+    /** @param keptInside replaces what the job's own tasks would use outside the cluster */
+    private AdaptedJob adapted(UnaryOperator<AdaptedJob> keptInside) {
         AdaptedJob read = runnable().withoutCsi();
-        AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read.withOwnBuilds();
+        AdaptedJob job = file.needs().standIns() ? read.withStandIns() : keptInside.apply(read.withOwnBuilds());
         return new AdaptedJob(
                 job.file,
                 job.spec,

@@ -60,8 +60,9 @@ final class ClientRestart {
         Map<NodeSpec, List<String>> found = Parallel.byItem(clients, client -> foundServices(cluster, client));
         Parallel.forEach(clients, client -> configure(cluster, Machine.of(cluster, client), registry, files));
         await("clients with the new settings", TIMEOUT)
-                .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)
-                        && foundServices(cluster, client).containsAll(found.getOrDefault(client, List.of()))));
+                .until(() -> clients.stream()
+                        .allMatch(client -> hasSettings(cluster, settingsId, client)
+                                && foundServices(cluster, client).containsAll(found.getOrDefault(client, List.of()))));
     }
 
     /** A client that misses Consul or Vault at its start registers without its attribute, and gets no job that needs it. */

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
@@ -11,13 +12,14 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
+import io.nonet.topology.internal.Egress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
  * The settings of a job that do nothing on a cluster, and of which Nomad does not warn: those that its version ignores, and those that
- * Nonet leaves out since they would keep the job from starting.
+ * Nonet leaves out since they would keep the job from starting, or would leave the cluster.
  */
 final class IgnoredSettings {
     /** The settings of the block {@code update} that need a deployment. */
@@ -52,6 +54,9 @@ final class IgnoredSettings {
             }
             if (VersionFacts.LOGS_IN_TO_CONSUL.holdsFor(version)) {
                 consulIdentities(group, editor);
+            }
+            if (Egress.exemptsClients(topology)) {
+                checksOutside(group, editor, topology);
             }
             if (VersionFacts.IGNORES_LOGS_ENABLED.holdsFor(version) && group.disablesLogs()) {
                 ignores("enabled in logs", group, "Write disabled = true.");
@@ -112,6 +117,19 @@ final class IgnoredSettings {
             if (service.hasIdentity() && !service.isInNomad()) {
                 editor.at(service.origin()).remove("Identity");
                 leavesOutIdentity("of " + service);
+            }
+        }
+    }
+
+    private void checksOutside(GroupBlock group, JobEditor editor, Topology topology) {
+        for (ServiceBlock service : group.allServices()) {
+            ObjectNode block = editor.at(service.origin());
+            if (service.isInNomad()
+                    && !service.checks().isEmpty()
+                    && Egress.reach(topology, block.path("Address").asText("")) == Egress.Reach.OUTSIDE) {
+                block.remove("Checks");
+                warnings.add("Nonet leaves out the checks of " + service + ": its address is outside the cluster, and"
+                        + " a Nomad client before 1.5 would get past the packet filter. --allow keeps them.");
             }
         }
     }

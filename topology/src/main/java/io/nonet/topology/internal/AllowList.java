@@ -4,6 +4,7 @@ import io.nonet.topology.TopologyException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Checks the list {@code allow} of a topology, which names the outside hosts that tasks may reach. An entry is a host name, an IPv4
@@ -44,6 +45,20 @@ public final class AllowList {
 
     static boolean isAddress(String host) {
         return ADDRESS.matcher(host).matches();
+    }
+
+    /** Whether an entry names a host: an address in its network, or a name that is the same or below it. */
+    static boolean covers(String entry, String host) {
+        if (!isAddress(entry)) {
+            return host.equals(entry) || host.endsWith("." + entry);
+        }
+        String[] network = (entry + "/32").split("/", -1);
+        int hostBits = Integer.SIZE - Integer.parseInt(network[1]);
+        return isAddress(host) && !host.contains("/") && bits(host) >> hostBits == bits(network[0]) >> hostBits;
+    }
+
+    private static long bits(String address) {
+        return Stream.of(address.split("\\.", -1)).mapToLong(Long::parseLong).reduce(0, (high, low) -> high << 8 | low);
     }
 
     static List<String> names(List<String> allowed) {

@@ -4,9 +4,28 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Configures the Docker engine that runs inside a Nomad client, for Nomad's {@code docker} driver. */
+/**
+ * Configures the Docker engine that runs inside a Nomad client, for Nomad's {@code docker} driver.
+ *
+ * <p>{@link Egress} lets the engine out, so that it can pull images. So that it calls nobody else outside for a task, its API is behind {@code
+ * engine-proxy.pl}, which replaces such log drivers and volumes in each new container.
+ */
 final class DockerEngine implements Component {
+    private static final String PROXY = "/usr/local/lib/nonet/engine-proxy.pl";
+
+    /** Stands in front of dockerd. The proxy ends with the engine, so that callers find a dead engine's socket closed. */
+    private static final String DOCKERD = """
+            #!/bin/sh
+            [ . -ef /etc/service/dockerd ] || exec /usr/sbin/dockerd "$@"
+            engine=/run/docker-engine.sock
+            rm -f $engine
+            setpriv --pdeathsig KILL perl %s /var/run/docker.sock $engine %s '%s' %s &
+            exec /usr/sbin/dockerd --host unix://$engine "$@"
+            """;
+
     /**
      * Docker before 23 asks for every capability that Linux knows, and fails on a host that withholds one. This script stands in front of runc,
      * and leaves out those that the machine lacks, as later versions do.
@@ -41,6 +60,17 @@ final class DockerEngine implements Component {
     @Override
     public void write(NodeFiles files) {
         files.beforeNomad.add("docker");
+        if (Egress.isFiltered(files.topology)) {
+            String inside = Stream.concat(
+                            files.topology.allow().stream().filter(AllowList::isAddress),
+                            Resolver.domains(files.topology).stream())
+                    .collect(Collectors.joining(" "));
+            files.file(PROXY, Resources.text(DockerEngine.class, "engine-proxy.pl"), NodeFiles.PUBLIC);
+            files.file(
+                    "/usr/local/sbin/dockerd",
+                    DOCKERD.formatted(PROXY, Egress.ENGINE_CHANGES, Egress.TABLE, inside),
+                    NodeFiles.EXECUTABLE);
+        }
         ClientSettings client = files.node.client();
         if (client.privileged() || client.capabilities().contains(LinuxCapabilities.ALL)) {
             files.file(

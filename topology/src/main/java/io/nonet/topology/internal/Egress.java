@@ -5,6 +5,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -12,17 +13,20 @@ import java.util.stream.Collectors;
  *
  * <p>Unless the cluster is offline, two more things get out: queries to the machine's name servers, and the downloads of images and
  * artifacts. The filter knows a download by the group of its process, which the start scripts give only to the node's Docker engine and to
- * Nomad's downloader. It notes each destination that it refuses.
+ * Nomad's downloader. It notes each destination that it refuses. {@link DockerEngine} sees to it that the engine only downloads.
  */
 public final class Egress implements Component {
     /** Running clusters know it by this name, offline or not. Its set {@code nodes} has the addresses of the cluster. */
     public static final String TABLE = "inet nonet_offline";
 
+    /** A client's file with a line for each log driver and volume that its {@link DockerEngine} has replaced. */
+    public static final String ENGINE_CHANGES = "/run/nonet-engine-changes";
+
     /** Unlike any group that a task's image is likely to have, and within the range of a user namespace. */
     private static final int FETCH_GROUP = 64646;
 
     /**
-     * The engine's log drivers have that group, too. So a download must also begin like one: as TLS, with GET, HEAD or CONNECT, or as SSH or
+     * All that those programs do has that group. So a download must also begin like one: as TLS, with GET, HEAD or CONNECT, or as SSH or
      * Git. The header of TCP has 8 words with timestamps, and 5 without.
      */
     private static final String DOWNLOADS =
@@ -53,14 +57,47 @@ public final class Egress implements Component {
         return !topology.allow().contains(AllowList.ALL);
     }
 
-    /** Whether no agent can call anything outside. Before 1.5, Nomad's client downloads artifacts itself. */
+    /** Whether no agent can call anything outside. */
     public static boolean confinesAgents(Topology topology) {
-        return topology.offline()
-                || (topology.allow().isEmpty()
-                        && topology.nomadClients().stream()
-                                .allMatch(client -> VersionNumber.of(
-                                                topology.versions(client).nomad())
-                                        .isAtLeast("1.5.0")));
+        return topology.allow().isEmpty() && !exemptsClients(topology);
+    }
+
+    /** Whether the filter takes all HTTP calls of some Nomad client for downloads. Before 1.5, the client downloads artifacts itself. */
+    public static boolean exemptsClients(Topology topology) {
+        return isFiltered(topology)
+                && !topology.offline()
+                && topology.nomadClients().stream()
+                        .anyMatch(client -> !VersionNumber.of(
+                                        topology.versions(client).nomad())
+                                .isAtLeast("1.5.0"));
+    }
+
+    /** Whether a client's filter lets calls to a host pass. */
+    public enum Reach {
+        /** The host is in the cluster, or allowed. */
+        OPEN,
+        OUTSIDE,
+        /** Only the running client can tell, by resolving a name or a variable. */
+        UNKNOWN
+    }
+
+    /** Tells what can be known without a cluster about a name or an address that a job uses. An empty one is the client itself. */
+    public static Reach reach(Topology topology, String given) {
+        String host = given.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        if (!isFiltered(topology)
+                || host.matches("|localhost|127\\.[\\d.]+|0\\.0\\.0\\.0|172\\.26\\.64\\.1")
+                || host.matches("\\$\\{(attr\\.unique\\.network\\.ip-address|nomad_(host_)?(ip|addr)_.*)}")
+                || host.equals(Resolver.ENGINE_GATEWAY)
+                || topology.nodes().stream().anyMatch(node -> node.name().equals(host))
+                || topology.allow().stream().anyMatch(allowed -> AllowList.covers(allowed, host))) {
+            return Reach.OPEN;
+        }
+        boolean mayBeOpen = AllowList.isAddress(host)
+                ? topology.subnet().filter(subnet -> subnet.contains(host)).isPresent()
+                : host.contains("${")
+                        || topology.allow().stream().anyMatch(AllowList::isAddress)
+                        || Resolver.domains(topology).stream().anyMatch(domain -> host.endsWith("." + domain));
+        return mayBeOpen ? Reach.UNKNOWN : Reach.OUTSIDE;
     }
 
     @Override

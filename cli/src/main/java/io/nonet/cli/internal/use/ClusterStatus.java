@@ -116,9 +116,7 @@ public record ClusterStatus(CheckedStatus status) {
                                     + String.join(", ", topology().allow()) + "."
                             : "Tasks may reach every host.");
         }
-        if (!status.refused().isEmpty()) {
-            lines.add(status.refused().words(topology()));
-        }
+        lines.addAll(status.refused().allWords(topology()));
         if (topology().connect()) {
             lines.add("Connect is on: jobs can have sidecars and gateways.");
         }

@@ -9,6 +9,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Egress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -18,15 +19,20 @@ import java.util.stream.Stream;
  * The destinations outside a cluster that the packet filters of its Nomad clients have refused. A client forgets them when it reboots.
  *
  * @param destinations such as {@code api.example.com:443} or {@code 192.0.2.7:25}; that of a ping has no port
+ * @param replaced what the clients' Docker engines have left out of containers, such as {@code the log driver syslog at 192.0.2.7}. No call
+ *     has failed for these
  */
-public record RefusedCalls(List<String> destinations) {
+public record RefusedCalls(List<String> destinations, List<String> replaced) {
     public static final RefusedCalls NONE = new RefusedCalls(List.of());
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int MOST_NAMED = 8;
 
-    /** Prints the address, the port or 0, and the last name for which the resolver has returned that address, if any. */
+    private static final String REPLACED = "replaced: ";
+
+    /** Prints what was replaced. Then the address, the port or 0, and the last name for which the resolver has returned that address, if any. */
     private static final String READ = """
+            if (open my $changes, '<', $ARGV[1]) { print "replaced: $_" while <$changes> }
             my @refused = qx(nft -nn list table $ARGV[0]) =~ /set refused\\w* \\{[^}]*elements = \\{([^}]*)/g or exit;
             my (%asked, %names);
             open my $log, '-|', 'cat /var/log/nonet/dns/@* /var/log/nonet/dns/current';
@@ -46,6 +52,11 @@ public record RefusedCalls(List<String> destinations) {
 
     public RefusedCalls {
         destinations = List.copyOf(new TreeSet<>(destinations));
+        replaced = List.copyOf(new TreeSet<>(replaced));
+    }
+
+    public RefusedCalls(List<String> destinations) {
+        this(destinations, List.of());
     }
 
     /** Asks the clients that answer. */
@@ -55,13 +66,16 @@ public record RefusedCalls(List<String> destinations) {
 
     /** Asks those of these machines that are clients, and answer. */
     public static RefusedCalls read(Topology topology, List<Machine> machines) {
-        return parse(topology, onClients(topology, machines, List.of("perl", "-e", READ, Egress.TABLE)));
+        return parse(
+                topology,
+                onClients(topology, machines, List.of("perl", "-e", READ, Egress.TABLE, Egress.ENGINE_CHANGES)));
     }
 
     /** Makes the clients forget them. */
     public static void forget(Cluster cluster) {
         String flush = "flush set %1$s refused; flush set %1$s refused_pings".formatted(Egress.TABLE);
-        var _ = onClients(cluster.topology(), Machine.all(cluster), List.of("nft", flush));
+        List<String> command = List.of("sh", "-c", "nft \"$0\"; rm -f \"$1\"", flush, Egress.ENGINE_CHANGES);
+        var _ = onClients(cluster.topology(), Machine.all(cluster), command);
     }
 
     private static String onClients(Topology topology, List<Machine> machines, List<String> command) {
@@ -78,11 +92,17 @@ public record RefusedCalls(List<String> destinations) {
     }
 
     static RefusedCalls parse(Topology topology, String output) {
-        return new RefusedCalls(output.lines()
+        List<String> destinations = output.lines()
+                .filter(line -> !line.startsWith(REPLACED))
                 .map(line -> line.split(" ", -1))
                 .filter(words -> words.length == 3 && !isOfNoTask(topology, words[0], words[1]))
                 .map(words -> words[1].equals("0") ? words[2] : words[2] + ":" + words[1])
-                .toList());
+                .toList();
+        List<String> replaced = output.lines()
+                .filter(line -> line.startsWith(REPLACED))
+                .map(line -> line.substring(REPLACED.length()))
+                .toList();
+        return new RefusedCalls(destinations, replaced);
     }
 
     private static boolean isOfNoTask(Topology topology, String address, String port) {
@@ -93,9 +113,11 @@ public record RefusedCalls(List<String> destinations) {
 
     public RefusedCalls and(RefusedCalls more) {
         return new RefusedCalls(
-                Stream.of(destinations, more.destinations).flatMap(List::stream).toList());
+                Stream.of(destinations, more.destinations).flatMap(List::stream).toList(),
+                Stream.of(replaced, more.replaced).flatMap(List::stream).toList());
     }
 
+    /** Whether no call was refused. */
     public boolean isEmpty() {
         return destinations.isEmpty();
     }
@@ -115,6 +137,19 @@ public record RefusedCalls(List<String> destinations) {
 
     private static String host(String destination) {
         return destination.replaceFirst(":\\d+$", "");
+    }
+
+    /** A text for the refused calls and one for what was replaced, if there is any. */
+    public List<String> allWords(Topology topology) {
+        List<String> texts = new ArrayList<>();
+        if (!isEmpty()) {
+            texts.add(words(topology));
+        }
+        if (!replaced.isEmpty()) {
+            texts.add("Nonet keeps the logs and volumes of Docker tasks on their clients, in place of "
+                    + String.join(", ", replaced) + ".");
+        }
+        return List.copyOf(texts);
     }
 
     /** Names the destinations, and tells how to allow them on the command line, in a topology file and in a test. */

@@ -38,6 +38,15 @@ class RefusedCallsTest {
     }
 
     @Test
+    void aReplacedLogDriverIsToldButIsNoRefusedCall() {
+        RefusedCalls calls =
+                RefusedCalls.parse(CLUSTER, "replaced: the log driver gelf at logs.example.com\n".repeat(2));
+
+        assertThat(calls.isEmpty()).isTrue();
+        assertThat(calls.allWords(CLUSTER)).singleElement().asString().containsOnlyOnce("gelf at logs.example.com");
+    }
+
+    @Test
     void advisesNoOptionThatAnOfflineClusterIgnores() {
         assertThat(RefusedCalls.parse(CLUSTER, "192.0.2.7 25 192.0.2.7")
                         .words(CLUSTER.toBuilder().offline(true).build()))
