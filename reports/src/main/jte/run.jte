@@ -11,6 +11,8 @@
 @import java.util.List
 @param RunReport run
 @param Assets assets
+@param String index
+!{var begun = run.started().startedAt();}
 !{var end = run.endNanos();}
 !{var narrative = Narrative.ofPage(run);}
 !{var failures = Survival.otherFailures(run);}
@@ -29,12 +31,22 @@
 <title>${verdictWords} – ${narrative.title()}</title>
 <style>$unsafe{assets.style()}</style>
 </head>
-<body data-end="${Words.plainSeconds(end)}">
+<body data-end="${Words.plainSeconds(end)}" data-begun="${begun.toString()}">
 <a class="skip" href="#timeline">Skip to the timeline</a>
 <header class="verdict v-${run.ending().word()}">
+@if(!index.isEmpty())<a id="index" href="${index}">All runs</a>@endif
 <p class="badge"><span aria-hidden="true">${Page.icon(run.ending().word())}</span> ${verdictWords}</p>
 <h1>${narrative.title()}</h1>
 <p class="outcome">${narrative.outcome()}</p>
+@if(rehearsal.isPresent())
+@for(var runbook : rehearsal.get().runbooks())
+@if(runbook.failed().filter(step -> step <= runbook.steps().size()).isPresent())
+<p class="first-failure"><a href="#runbook">Failed step:</a> ${runbook.steps().get(runbook.failed().get() - 1)}</p>
+@endif
+@endfor
+@elseif(!run.ending().byHand() && run.diagnosis().problems().isEmpty() && !failures.isEmpty() && !narrative.outcome().contains(Page.gist(failures.getFirst().why())))
+<p class="first-failure">${Page.gist(failures.getFirst().why())} <a href="#failures">See the failures</a></p>
+@endif
 @if(!narrative.reason().isEmpty())
 <p class="reason">${narrative.reason()}</p>
 @endif
@@ -42,7 +54,7 @@
 <h2 class="part">What the cluster did</h2>
 <ul class="story" id="outcome">
 @for(var event : run.outcome().events())
-<li>${event.text()}@if(!event.lines().isEmpty())<pre>${String.join("\n", event.lines())}</pre>@endif</li>
+<li>${Narrative.dated(run, event.fromNanos(), event.text())}@if(!event.lines().isEmpty())<pre>${String.join("\n", event.lines())}</pre>@endif</li>
 @endfor
 @for(var gap : run.outcome().gaps())
 <li><em>${gap}</em></li>
@@ -99,7 +111,7 @@
 <h2 id="h-failures">Failures</h2>
 <ol class="failures">
 @for(var failure : failures)
-<li><a class="failure" href="#seen" data-at="${Words.plainSeconds(failure.nanos())}"><time>${Words.at(failure.nanos())}</time> <strong><bdi>${failure.what()}</bdi></strong> <span class="go">show the events 5 s before and after</span></a>
+<li><a class="failure" href="#seen" data-at="${Words.plainSeconds(failure.nanos())}"><time>${Words.timeOfDay(begun, failure.nanos())}, ${Words.at(failure.nanos())}</time> <strong><bdi>${failure.what()}</bdi></strong> <span class="go">show the events 5 s before and after</span></a>
 @if(!failure.why().isBlank())<pre>${failure.why().strip()}</pre>@endif
 </li>
 @endfor
@@ -128,7 +140,7 @@
 <div class="tools" role="toolbar" aria-label="Time shown" hidden>
 <button type="button" data-zoom="in" title="Zoom in (+)">+</button><button type="button" data-zoom="out" title="Zoom out (−)">−</button><button type="button" data-zoom="left" title="Earlier (Shift+←)">◀</button><button type="button" data-zoom="right" title="Later (Shift+→)">▶</button><button type="button" data-zoom="all" title="Whole run (0)">All</button>
 <output id="window" aria-live="polite"></output>
-<span class="hint">Drag to zoom, Shift-drag to move, arrow keys to go from bar to bar.</span>
+<span class="hint">Zoom with + and −, by dragging or by a double click. Shift-drag to move, arrow keys to go from bar to bar.</span>
 </div>
 <svg class="defs" width="0" height="0" aria-hidden="true"><defs>
 <pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect class="hatch-bg" width="6" height="6"/><rect class="hatch-line" width="2" height="6"/></pattern>
@@ -188,10 +200,10 @@
 <section id="commands" aria-labelledby="h-commands">
 <h2 id="h-commands">Commands</h2>
 <div class="scroll"><table>
-<thead><tr><th scope="col" class="n">Time</th><th scope="col">Command</th><th scope="col" class="n">Took</th><th scope="col">Result</th></tr></thead>
+<thead><tr><th scope="col" class="n">Time</th><th scope="col" class="n">At</th><th scope="col">Command</th><th scope="col" class="n">Took</th><th scope="col">Result</th></tr></thead>
 <tbody>
 @for(var command : Page.rows(run.commands()))
-<tr class="${command.failed() ? "broken" : "kept"}"><td class="n">${Words.at(command.fromNanos())}</td><td><bdi><code>nonet ${command.line()}</code></bdi></td><td class="n">${command.exitCode().isPresent() ? Words.length(command.toNanos() - command.fromNanos()) : "–"}</td><td>${command.result()}</td></tr>
+<tr class="${command.failed() ? "broken" : "kept"}"><td class="n">${Words.timeOfDay(begun, command.fromNanos())}</td><td class="n">${Words.at(command.fromNanos())}</td><td><bdi><code>nonet ${command.line()}</code></bdi></td><td class="n">${command.exitCode().isPresent() ? Words.length(command.toNanos() - command.fromNanos()) : "–"}</td><td>${command.result()}</td></tr>
 @endfor
 </tbody></table></div>
 @if(!Page.missingRows(run.commands()).isEmpty())
@@ -216,8 +228,8 @@
 @if(!run.faults().isEmpty())
 <h3>Faults</h3>
 <ul class="faults">
-@for(var fault : Page.rows(run.faults()))
-<li><strong><bdi>${fault.kind()}</bdi></strong> <bdi class="targets">${String.join(", ", fault.targets())}</bdi>@if(!fault.proof().isBlank()) – <bdi>${fault.proof()}</bdi>@endif@if(!fault.missingStage().isEmpty()) <span class="missing">${fault.missingStage()}</span>@endif <span class="stages">${fault.stageTimes()}</span></li>
+@for(var fault : Page.rows(Narrative.activeFirst(run)))
+<li><strong><bdi title="${String.join(", ", fault.targets())}">${fault.name()}</bdi></strong>@if(!fault.proof().isBlank()) – <bdi>${fault.proof()}</bdi>@endif@if(!fault.missingStage().isEmpty()) <span class="missing">${fault.missingStage()}</span>@endif <span class="stages">${Narrative.dated(run, fault.fromNanos(), fault.stageTimes())}</span></li>
 @endfor
 </ul>
 <p class="note">${Page.missingRows(run.allFaults())}</p>
@@ -325,10 +337,10 @@
 <p class="note">This page shows ${run.entries().size()} of ${run.entries().size() + run.leftOut().entries()} events, ${run.ending().byHand() ? "without the log lines that repeat. All are in commands/ and nodes/" : "those near failures first. All are in run.json"} beside it.</p>
 @endif
 <div class="scroll"><table class="log">
-<thead><tr><th scope="col">Time</th><th scope="col">Kind</th><th scope="col">Where</th><th scope="col">What</th></tr></thead>
+<thead><tr><th scope="col">Time, UTC</th><th scope="col">Kind</th><th scope="col">Where</th><th scope="col">What</th></tr></thead>
 <tbody id="rows">
 @for(var entry : run.entries())
-<tr class="k-${Words.of(entry.kind())}" data-t="${Words.plainSeconds(entry.nanos())}"><td class="n">${Words.at(entry.nanos())}</td><td>${Words.of(entry.kind())}</td><td>${entry.source()}</td><td class="text">${entry.text()}</td></tr>
+<tr class="k-${Words.of(entry.kind())}" data-t="${Words.plainSeconds(entry.nanos())}"><td class="n">${Words.timeOfDay(begun, entry.nanos()).replace(" UTC", "")} ${Words.at(entry.nanos())}</td><td>${Words.of(entry.kind())}</td><td>${entry.source()}</td><td class="text">${entry.text()}</td></tr>
 @endfor
 </tbody></table></div>
 </section>

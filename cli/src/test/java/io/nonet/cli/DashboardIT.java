@@ -134,7 +134,8 @@ class DashboardIT {
         assertThat(refusalIn("nomad-client-1")).contains("f2");
         assertThat(refusalIn("nomad-client-0")).isEmpty();
 
-        page.healAll();
+        nonet("heal");
+        page.eventually(() -> assertThat(refusalIn("nomad-client-1")).isEmpty());
         page.shows("#state", "✓ ready");
         // The job starts only now, since Nomad moves it away from a client whose agent is dead for longer than its
         // heartbeat.
@@ -204,6 +205,11 @@ class DashboardIT {
                         page.button("nomad-server-" + server, "nomad", "Kill").click());
 
         page.shows("#nomad-leader", "none");
+        page.eventually(() -> assertThat(
+                        page.driver.executeScript(
+                                "const list = document.getElementById('faults');"
+                                        + " return list.querySelectorAll('button').length > 3 && list.scrollHeight <= list.clientHeight"))
+                .isEqualTo(true));
         page.eventually(() -> assertThat(page.text("#running")).matches("2, \\d+ s ago"));
         assertThat(page.text("#allocations-age")).contains("ago");
     }

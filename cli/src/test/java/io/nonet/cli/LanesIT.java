@@ -106,6 +106,25 @@ class LanesIT {
         });
     }
 
+    @Test
+    void ofAClusterThatWasStopped() throws Exception {
+        String name = " --name lanes-" + UUID.randomUUID().toString().substring(0, 8);
+        try {
+            nonet(ExitCode.OK, "up --layout single" + name);
+            nonet(ExitCode.OK, "stop" + name);
+            nonet(ExitCode.OK, "report");
+            assertThat(bars(runs().getFirst(), "node-0")).extracting(Bar::tone).endsWith(Tone.UP, Tone.DOWN);
+            nonet(ExitCode.OK, "start" + name);
+        } finally {
+            nonet(ExitCode.OK, "down" + name);
+        }
+
+        assertThat(runs()).singleElement().satisfies(run -> {
+            assertThat(bars(run, "node-0")).extracting(Bar::tone).endsWith(Tone.UP, Tone.DOWN, Tone.UP);
+            assertThat(bars(run, "Consul members")).anyMatch(bar -> bar.label().contains("nonet stop"));
+        });
+    }
+
     private static void assertLanesAreTheEvents(RunReport run) {
         assertThat(bars(run, "Nomad leader")).isNotEmpty();
         for (String system : List.of("Consul", "Nomad")) {
@@ -125,17 +144,18 @@ class LanesIT {
                                 && bar.fromNanos() <= event.nanos()
                                 && event.nanos() <= bar.toNanos());
             } else if (event.kind() == Entry.Kind.FAULT && event.source().endsWith(" injected")) {
-                assertThat(bars(run, event.source().replace(" injected", ""))
-                                .get(0)
-                                .fromNanos())
-                        .isEqualTo(event.nanos());
+                assertThat(lanes(run)
+                                .filter(lane ->
+                                        lane.name().startsWith(event.source().replace("injected", ""))))
+                        .extracting(lane -> lane.bars().getFirst().fromNanos())
+                        .containsExactly(event.nanos());
             }
         }
     }
 
     /** For a run whose one fault hits the leader. */
     private static void assertLostItsLeader(RunReport run, String system) {
-        Bar fault = bars(run, run.faults().get(0).id()).get(0);
+        Bar fault = bars(run, run.faults().get(0).name()).get(0);
         List<Bar> leaders = bars(run, system + " leader");
         assertThat(leaders)
                 .anyMatch(bar -> bar.tone() == Tone.DOWN

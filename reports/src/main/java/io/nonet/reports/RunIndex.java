@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes report files: the page of a single run, or the reports of all runs of a {@code mvn verify} or {@code nonet scenario run} and an
@@ -46,7 +47,23 @@ public final class RunIndex {
      * @throws UnusableFolderException when the file cannot be written
      */
     public static Path writePage(Path runFile, RunReport run) {
-        return write(runFile.resolveSibling("report.html"), OutputFormat.HTML, Page.ofRun(run));
+        Path runs = runFile.toAbsolutePath().resolveSibling("..").normalize();
+        return writePage(runFile, run, indexIn(runs).filter(Files::exists));
+    }
+
+    private static Path writePage(Path runFile, RunReport run, Optional<Path> index) {
+        Path own = runFile.toAbsolutePath().resolveSibling(".").normalize();
+        String link = index.map(file -> own.relativize(file).toString().replace('\\', '/'))
+                .orElse("");
+        return write(runFile.resolveSibling("report.html"), OutputFormat.HTML, Page.ofRun(run, link));
+    }
+
+    /** The place of Nonet's index in a folder of runs; empty if the user has files of both its names. */
+    private static Optional<Path> indexIn(Path folder) {
+        Path usual = SummaryFile.INDEX.in(folder);
+        return Stream.of(usual, OutputFile.otherName(usual))
+                .filter(file -> OutputFile.isFreeForDefault(file, OutputFormat.HTML))
+                .findFirst();
     }
 
     /**
@@ -82,7 +99,7 @@ public final class RunIndex {
     private void add(Path runFile) {
         try {
             RunReport run = RunReader.read(runFile);
-            rows.add(new IndexView.Row(run.brief(), relative(writePage(runFile, run))));
+            rows.add(new IndexView.Row(run.brief(), relative(writePage(runFile, run, indexIn(folder)))));
         } catch (RunFileException | UnusableFolderException e) {
             unreadable.add(unreadable(runFile, String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {

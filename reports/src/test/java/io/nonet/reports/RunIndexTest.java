@@ -6,6 +6,7 @@ import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.internal.KnownRuns;
+import io.nonet.reports.model.RunReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -31,6 +32,18 @@ class RunIndexTest {
         assertThat(folder.resolve("junit.xml")).content().contains("failures=\"1\"");
         assertThat(folder.resolve("summary.md")).content().contains("1 failed, 1 passed");
         assertThat(folder.resolve("summary.json")).content().contains("nonet-summaries/1");
+    }
+
+    @Test
+    void aPageLinksToNonetsIndexOnceThereIsOne() throws IOException {
+        Path file = run("a", Verdict.PASSED);
+        Files.writeString(folder.resolve("index.html"), "the user's own");
+        assertThat(RunIndex.writePage(file, RunReader.read(file))).content().doesNotContain("index.html");
+
+        RunIndex.writeReports(folder, "all", List.of(file));
+
+        assertThat(folder.resolve("a/report.html")).content().contains("href=\"../nonet-index.html\"");
+        assertThat(RunIndex.writePage(file, RunReader.read(file))).content().contains("href=\"../nonet-index.html\"");
     }
 
     @Test

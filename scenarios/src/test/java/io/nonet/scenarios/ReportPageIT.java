@@ -124,6 +124,34 @@ class ReportPageIT {
     }
 
     @Test
+    void keysWorkWithoutAClickButNotInAField() {
+        double[] whole = visibleTime();
+
+        new Actions(driver).sendKeys("+").perform();
+        double[] half = visibleTime();
+        new Actions(driver).sendKeys("-").sendKeys(Keys.ARROW_RIGHT).perform();
+        String lane = focusedLane();
+        driver.findElement(By.id("find")).sendKeys("+");
+
+        assertThat(half[1] - half[0]).isCloseTo(whole[1] / 2, within(0.02));
+        assertThat(lane).isNotEmpty();
+        assertThat(visibleTime()).containsExactly(whole);
+    }
+
+    @Test
+    void aDoubleClickZoomsInAndOutAgain() {
+        double[] whole = visibleTime();
+        WebElement track = driver.findElement(By.cssSelector(".lane:not(.axis) .track"));
+
+        new Actions(driver).doubleClick(track).perform();
+        double[] near = visibleTime();
+        new Actions(driver).moveToElement(track, 50, 0).doubleClick().perform();
+
+        assertThat(near[1] - near[0]).isLessThan(whole[1] / 2);
+        assertThat(visibleTime()).containsExactly(whole);
+    }
+
+    @Test
     void buttonsZoomAndMoveTheTimeline() {
         double[] whole = visibleTime();
         press("in");

@@ -14,7 +14,9 @@ public enum LoggedEvent {
     ELECTED("raft: entering leader state"),
     FOLLOWS("raft: entering follower state", "raft: removed ourself"),
     MISSES_LEADER("raft: heartbeat timeout reached"),
-    MEMBER("serf: EventMember");
+    MEMBER("serf: EventMember"),
+    /** The machine itself adds this line, once it runs again. */
+    MACHINE_BACK("nonet: this machine was");
 
     /** The beginning of a line without a time, which each new process of an agent prints. */
     public static final String NEW_PROCESS = "==> Starting";
@@ -27,6 +29,9 @@ public enum LoggedEvent {
 
     /** A change of a member's status, and its name. */
     public static final Pattern MEMBER_CHANGE = Pattern.compile("EventMember(Join|Failed|Leave|Reap)[^:]*: ([^\\s.]+)");
+
+    /** Why a machine did not run until the time of the line, and for how many seconds. */
+    public static final Pattern ABSENCE = Pattern.compile("nonet: this machine was (off|paused) for (\\d{1,9}) s$");
 
     private static final List<LoggedEvent> ALL = List.of(values());
 

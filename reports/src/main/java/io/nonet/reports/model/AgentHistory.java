@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Merges what a run has recorded with what its agents have logged. Every kind of run gets its leaders, members and restarts from here.
@@ -27,6 +28,8 @@ final class AgentHistory implements NodeFiles.Lines {
     private final TimedObservation<?> first;
     private final Map<ClusterSystem, LoggedHistory> logs = new EnumMap<>(ClusterSystem.class);
     private final Set<String> sources = new HashSet<>();
+    private final Absences machines = new Absences();
+    private List<Absence> absences = List.of();
 
     /** @param first the run's first observation */
     AgentHistory(TimedObservation<?> first) {
@@ -39,6 +42,7 @@ final class AgentHistory implements NodeFiles.Lines {
     @Override
     public void add(long nanos, String source, String line) {
         sources.add(source);
+        machines.add(nanos, source, line);
         logs.values().forEach(log -> log.add(nanos, source, line));
     }
 
@@ -64,15 +68,37 @@ final class AgentHistory implements NodeFiles.Lines {
      *
      * @param fromNanos when the cluster was ready for the run
      */
-    List<TimedObservation<?>> merged(List<TimedObservation<?>> recorded, long fromNanos) {
+    List<TimedObservation<?>> merged(List<TimedObservation<?>> recorded, WorkByHand work, long fromNanos) {
         List<TimedObservation<?>> all = new ArrayList<>(recorded);
         all.removeIf(seen -> seen.observation() instanceof LeaderChanged change
                 && change.seenBy().isEmpty()
                 && isLogged(change.system()));
+        all.sort(Comparator.comparingLong(TimedObservation::nanos));
         List<TimedObservation<Fault>> faults = new Observations(all).ofType(Fault.class);
-        logs.values().forEach(log -> log.replay(faults, fromNanos, (nanos, change) -> all.add(at(nanos, change))));
+        absences = machines.find(faults, work, fromNanos);
+        for (LoggedHistory log : logs.values()) {
+            absences.forEach(log::add);
+            log.replay(faults, fromNanos, (nanos, change) -> all.add(at(nanos, change)));
+        }
         all.sort(Comparator.comparingLong(TimedObservation::nanos));
         return all;
+    }
+
+    /** Those that {@link #merged} has found. */
+    List<Absence> absences() {
+        return absences;
+    }
+
+    /** The nodes that were servers at the launch, or have logged as such. */
+    Set<String> servers(ClusterSystem system) {
+        Set<String> servers = new TreeSet<>();
+        Optional.ofNullable(logs.get(system)).ifPresent(log -> servers.addAll(log.servers()));
+        ((RunStarted) first.observation())
+                .nodes().stream()
+                        .filter(node -> node.role().contains(Words.of(system) + "-server")
+                                || node.role().startsWith("servers"))
+                        .forEach(node -> servers.add(node.name()));
+        return servers;
     }
 
     /**
@@ -83,7 +109,9 @@ final class AgentHistory implements NodeFiles.Lines {
         Set<ClusterSystem> systems = EnumSet.noneOf(ClusterSystem.class);
         Observation seen = merged.get(index).observation();
         if (seen instanceof LeaderChanged change) {
-            if (change.leader().isEmpty() && isLogged(change.system()) && lacksAServer(change.system())) {
+            if (change.leader().isEmpty()
+                    && isLogged(change.system())
+                    && lacksAServer(change.system(), merged.get(index).nanos())) {
                 systems.add(change.system());
             }
         } else if (seen instanceof Fault fault && fault.stage() == FaultStage.INJECTED) {
@@ -123,13 +151,14 @@ final class AgentHistory implements NodeFiles.Lines {
                 .isPresent();
     }
 
-    private boolean lacksAServer(ClusterSystem system) {
-        String agent = Words.of(system);
-        return ((RunStarted) first.observation())
-                .nodes().stream()
-                        .filter(node -> node.role().contains(agent + "-server")
-                                || node.role().startsWith("servers"))
-                        .anyMatch(node -> !sources.contains(node.name() + "/" + agent));
+    /** Whether the log of a server is missing at this time. */
+    boolean lacksAServer(ClusterSystem system, long nanos) {
+        Set<String> servers = servers(system);
+        return servers.stream().anyMatch(node -> !sources.contains(node + "/" + Words.of(system)))
+                || absences.stream()
+                        .anyMatch(absence -> absence.cause() == Absence.Cause.UNSEEN
+                                && absence.covers(nanos)
+                                && servers.contains(absence.node()));
     }
 
     private TimedObservation<?> at(long nanos, Observation seen) {

@@ -22,6 +22,9 @@ import io.nonet.reports.model.Lane.LaneGroup;
 import io.nonet.reports.model.Lane.Tone;
 import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,15 +32,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Collects the rows ({@link Lane}) of a report's timeline that show the cluster: leaders and members, nodes and agents, deployments, and
- * allocations.
+ * allocations. No state is shown for a time in which its machine did not run, or in which nobody could tell it.
  */
 final class ClusterLanes {
     private static final int SHORT_ID = 8;
     /** The bars of a node or an agent that started, and did nothing else. */
     private static final List<Tone> STARTED = List.of(Tone.UNKNOWN, Tone.STARTING, Tone.UP);
+
+    /** An election that is shorter only delays what Nomad's clients report. */
+    private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final String UNKNOWN = "unknown";
 
     private final Map<String, LaneBuilder> leadersAndMembers = new TreeMap<>();
     /** By node for machines, by {@code node/agent} for agents. */
@@ -45,10 +56,33 @@ final class ClusterLanes {
     /** What Nomad's servers report about each node. */
     private final Map<String, LaneBuilder> nodesInNomad = new LinkedHashMap<>();
 
-    final LimitedLanes deployments = new LimitedLanes("Deployments");
-    final LimitedLanes allocations = new LimitedLanes("Allocations");
+    private final LimitedLanes deployments = new LimitedLanes("Deployments");
+    private final LimitedLanes allocations = new LimitedLanes("Allocations");
+    private final Map<String, String> nodesOfAllocations = new HashMap<>();
+
+    private final Map<ClusterSystem, Set<String>> servers = new EnumMap<>(ClusterSystem.class);
+    private List<Absence> absences = List.of();
+
+    /** When Nomad has last told of a change of a client, a deployment or an allocation. */
+    private long lastNewsNanos;
+
+    private boolean isNomadSilent;
+
+    /** Takes the servers and the absences of machines. */
+    void add(AgentHistory agents) {
+        absences = agents.absences();
+        Stream.of(ClusterSystem.values()).forEach(system -> servers.put(system, agents.servers(system)));
+    }
+
+    /** No server answered at the end, so nothing is known after the last change that one has told. */
+    void nomadGaveNoAnswer() {
+        isNomadSilent = true;
+    }
 
     void add(long nanos, Observation seen) {
+        if (seen instanceof NodeRegistered || seen instanceof DeploymentChanged || seen instanceof AllocationChanged) {
+            lastNewsNanos = Math.max(lastNewsNanos, nanos);
+        }
         if (seen instanceof RunStarted started) {
             for (RunStarted.Node node : started.nodes()) {
                 nodeLane(node.name());
@@ -81,19 +115,152 @@ final class ClusterLanes {
 
     /** A lane for each system's leader and members; one more for each server that sees them differently. */
     LaneGroup leadersAndMembers(long endNanos) {
-        return new LaneGroup("Leaders and members", LaneBuilder.build(leadersAndMembers.values(), endNanos), 0);
+        Map<String, List<Bar>> covers = new HashMap<>();
+        List<Bar> allOff = Covers.common(nodes.keySet().stream()
+                .filter(key -> !key.contains("/"))
+                .map(machine -> halts(machine, endNanos))
+                .toList());
+        for (ClusterSystem system : ClusterSystem.values()) {
+            List<Bar> untold = withoutServers(system, endNanos);
+            covers.put(
+                    name(system, "members"),
+                    Stream.concat(untold.stream(), named("all ", allOff)).toList());
+            covers.put(name(system, "leader"), Covers.common(List.of(unseenServers(system), untold)));
+        }
+        List<Lane> lanes = LaneBuilder.build(leadersAndMembers.values(), endNanos).stream()
+                .map(lane -> Covers.over(lane, covers.getOrDefault(lane.name(), List.of()), (_, _) -> true))
+                .toList();
+        return new LaneGroup("Leaders and members", lanes, 0);
+    }
+
+    LaneGroup deployments(long endNanos) {
+        List<Bar> untold = untoldByNomad(endNanos);
+        return deployments.build(endNanos, (_, lane) -> Covers.over(lane, untold, ClusterLanes::isOlder));
+    }
+
+    /** Nomad lists an allocation as running for some time after its machine has gone. */
+    LaneGroup allocations(long endNanos) {
+        List<Bar> untold = untoldByNomad(endNanos);
+        return allocations.build(endNanos, (id, lane) -> {
+            String node = nodesOfAllocations.getOrDefault(id, "");
+            Lane told =
+                    Covers.over(Covers.over(lane, untold, ClusterLanes::isOlder), doubts(node), ClusterLanes::isOlder);
+            return Covers.over(told, named("machine ", halts(node, endNanos)).toList(), (_, _) -> true);
+        });
+    }
+
+    /** A state that began later was seen after all. */
+    private static boolean isOlder(Bar cover, Bar bar) {
+        return bar.fromNanos() <= cover.fromNanos();
+    }
+
+    /** The lane of a machine or an agent, with the absences of the machine. A fault's effect is known even while nobody looks. */
+    private Lane nodeLane(String key, long endNanos) {
+        String node = key.split("/", -1)[0];
+        Lane own = Optional.ofNullable(nodes.get(key))
+                .map(lane -> lane.lane.build(endNanos))
+                .orElse(new Lane(key, List.of(), false));
+        List<Bar> halts = absences.stream()
+                .filter(absence ->
+                        absence.node().equals(node) && absence.cause().isCertain())
+                .map(ClusterLanes::bar)
+                .toList();
+        return Covers.over(
+                Covers.over(own, doubts(node), (_, bar) -> !isHalt(bar)),
+                halts,
+                (cover, bar) -> cover.tone() == Tone.DOWN || !isHalt(bar));
+    }
+
+    /** The times in which a machine or an agent did not run. */
+    private List<Bar> halts(String key, long endNanos) {
+        return nodeLane(key, endNanos).bars().stream()
+                .filter(ClusterLanes::isHalt)
+                .toList();
+    }
+
+    private static boolean isHalt(Bar bar) {
+        return bar.tone() == Tone.DOWN || bar.tone() == Tone.FROZEN;
+    }
+
+    /** The times in which it is not known whether a machine ran. */
+    private List<Bar> doubts(String node) {
+        return absences.stream()
+                .filter(absence ->
+                        absence.node().equals(node) && !absence.cause().isCertain())
+                .map(ClusterLanes::bar)
+                .toList();
+    }
+
+    private List<Bar> unseenServers(ClusterSystem system) {
+        return servers.getOrDefault(system, Set.of()).stream()
+                .flatMap(server -> doubts(server).stream())
+                .min(Comparator.comparingLong(Bar::fromNanos))
+                .stream()
+                .toList();
+    }
+
+    /** The times in which each server of a system did not run, or was not seen. */
+    private List<Bar> withoutServers(ClusterSystem system, long endNanos) {
+        List<List<Bar>> silent = servers.getOrDefault(system, Set.of()).stream()
+                .map(server -> nodeLane(server + "/" + Words.of(system), endNanos).bars().stream()
+                        .filter(bar -> isHalt(bar)
+                                || doubts(server).stream().anyMatch(doubt -> doubt.fromNanos() <= bar.fromNanos()))
+                        .map(bar -> unknown(
+                                bar.fromNanos(), bar.toNanos(), "no server of " + Words.title(system) + " tells"))
+                        .toList())
+                .toList();
+        return Covers.common(silent);
+    }
+
+    /** The times of which Nomad does not tell what its clients, deployments and allocations did. */
+    private List<Bar> untoldByNomad(long endNanos) {
+        List<Bar> untold = new ArrayList<>();
+        Optional.ofNullable(leadersAndMembers.get(name(ClusterSystem.NOMAD, "leader"))).stream()
+                .flatMap(lane -> lane.build(endNanos).bars().stream())
+                .filter(bar -> bar.tone() == Tone.DOWN && bar.toNanos() - bar.fromNanos() > ELECTION_NANOS)
+                .forEach(bar -> untold.add(unknown(bar.fromNanos(), bar.toNanos(), "Nomad had no leader")));
+        untold.addAll(withoutServers(ClusterSystem.NOMAD, endNanos));
+        if (isNomadSilent && untold.stream().noneMatch(bar -> bar.toNanos() >= endNanos)) {
+            untold.add(unknown(lastNewsNanos, Absence.END, "no Nomad server answered at the end"));
+        }
+        return untold;
+    }
+
+    private static Bar unknown(long fromNanos, long toNanos, String why) {
+        return new Bar(fromNanos, toNanos, Tone.UNKNOWN, UNKNOWN, UNKNOWN + ": " + why);
+    }
+
+    private static Bar bar(Absence absence) {
+        long from = absence.fromNanos();
+        long to = absence.toNanos();
+        return switch (absence.cause()) {
+            case STOPPED -> new Bar(from, to, Tone.DOWN, "down by nonet stop", "down by nonet stop");
+            case OFF -> new Bar(from, to, Tone.DOWN, "off", "off, not by a command of Nonet");
+            case PAUSED -> new Bar(from, to, Tone.FROZEN, "paused", "paused, as when a host sleeps");
+            case FOUND_DOWN ->
+                unknown(from, to, "the machine was down at the end, and its logs do not tell since when");
+            case UNSEEN -> unknown(from, to, "the record lacks the logs of this time");
+        };
+    }
+
+    /** The same bars, with a word before their labels. */
+    private static Stream<Bar> named(String word, List<Bar> bars) {
+        return bars.stream()
+                .map(bar ->
+                        new Bar(bar.fromNanos(), bar.toNanos(), bar.tone(), word + bar.label(), word + bar.label()));
     }
 
     /** Returns the lanes of each node's machine, its agents, and its status in Nomad, in the order of the topology. */
     LaneGroup nodes(long endNanos) {
-        Map<String, List<LaneBuilder>> byNode = new LinkedHashMap<>();
-        nodes.forEach((key, lane) -> byNode.computeIfAbsent(key.split("/", -1)[0], node -> new ArrayList<>())
-                .add(lane.lane));
-        nodesInNomad.forEach(
-                (node, lane) -> byNode.getOrDefault(node, new ArrayList<>()).add(lane));
+        Map<String, List<Lane>> byNode = new LinkedHashMap<>();
+        nodes.keySet()
+                .forEach(key -> byNode.computeIfAbsent(key.split("/", -1)[0], _ -> new ArrayList<>())
+                        .add(nodeLane(key, endNanos)));
+        List<Bar> untold = untoldByNomad(endNanos);
+        nodesInNomad.forEach((node, lane) -> byNode.getOrDefault(node, new ArrayList<>())
+                .add(Covers.over(lane.build(endNanos), untold, ClusterLanes::isOlder)));
         List<Lane> lanes = byNode.values().stream()
                 .flatMap(List::stream)
-                .map(lane -> lane.build(endNanos))
                 .map(lane -> new Lane(lane.name(), lane.bars(), onlyStarted(lane)))
                 .toList();
         return new LaneGroup("Nodes and agents", lanes, 0);
@@ -127,7 +294,7 @@ final class ClusterLanes {
     /** From this time on, the record does not tell who leads. */
     void leaderIsUnknown(long nanos, ClusterSystem system) {
         lane(system, "leader", Optional.empty())
-                .change(nanos, Tone.UNKNOWN, "unknown", "the record does not tell who leads");
+                .change(nanos, Tone.UNKNOWN, UNKNOWN, "the record does not tell who leads");
         markLeader(nanos, system, Optional.empty(), "");
     }
 
@@ -156,8 +323,11 @@ final class ClusterLanes {
     }
 
     private LaneBuilder lane(ClusterSystem system, String what, Optional<String> seenBy) {
-        String name = Words.title(system) + " " + what + Words.seenBy(seenBy);
-        return leadersAndMembers.computeIfAbsent(name, LaneBuilder::new);
+        return leadersAndMembers.computeIfAbsent(name(system, what) + Words.seenBy(seenBy), LaneBuilder::new);
+    }
+
+    private static String name(ClusterSystem system, String what) {
+        return Words.title(system) + " " + what;
     }
 
     private void add(long nanos, NodeState state) {
@@ -168,7 +338,7 @@ final class ClusterLanes {
         if (state.service().isPresent()
                 && state.state() == State.UP
                 && machine != null
-                && machine.state == Tone.STARTING) {
+                && (machine.state == Tone.STARTING || (machine.state == Tone.DOWN && machine.faults.isEmpty()))) {
             machine.change(nanos, Tone.UP, "up");
         }
     }
@@ -182,7 +352,7 @@ final class ClusterLanes {
         boolean restart = fault.kind().equals(FaultReport.RESTART);
         Optional<Tone> effect = switch (fault.kind()) {
             case "pause" -> Optional.of(Tone.FROZEN);
-            case "kill", "stop", "machine-down" -> Optional.of(Tone.DOWN);
+            case "kill", "stop", FaultReport.POWER_CUT -> Optional.of(Tone.DOWN);
             case FaultReport.RESTART -> Optional.of(Tone.STARTING);
             default -> Optional.empty();
         };
@@ -241,6 +411,7 @@ final class ClusterLanes {
         String id = change.allocation();
         String name = id.length() <= SHORT_ID ? id : id.substring(0, SHORT_ID);
         LaneBuilder lane = allocations.lane(id, change.group() + " " + name + " on " + change.node());
+        nodesOfAllocations.put(id, change.node());
         boolean toStop =
                 !change.desiredStatus().equals("run") && !change.clientStatus().equals(AllocationChanged.REMOVED);
         String label = change.clientStatus() + (toStop ? ", should " + change.desiredStatus() : "");
@@ -326,8 +497,11 @@ final class ClusterLanes {
             return lanes.computeIfAbsent(key, unknown -> new LaneBuilder(laneName));
         }
 
-        LaneGroup build(long endNanos) {
-            return new LaneGroup(name, LaneBuilder.build(lanes.values(), endNanos), leftOut.size());
+        /** @param covered gets each lane with its key */
+        LaneGroup build(long endNanos, BiFunction<String, Lane, Lane> covered) {
+            List<Lane> built = new ArrayList<>();
+            lanes.forEach((key, lane) -> built.add(covered.apply(key, lane.build(endNanos))));
+            return new LaneGroup(name, built, leftOut.size());
         }
     }
 }

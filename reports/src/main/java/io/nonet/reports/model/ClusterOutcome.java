@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,12 +20,15 @@ import java.util.stream.Stream;
  */
 public final class ClusterOutcome {
     /** The empty outcome of a test's run, which has a verdict instead. */
-    public static final ClusterOutcome NONE = new ClusterOutcome(new Observations(List.of()), List.of(), List.of());
+    public static final ClusterOutcome NONE = new ClusterOutcome(new Observations(List.of()), List.of(), List.of(), 0);
 
     /** How many events are shown of each kind, so that many of one kind hide none of another. */
     private static final int FIRST_SHOWN = 5;
 
     private static final int LAST_SHOWN = 10;
+
+    /** An event that lasts longer, or until the end, is shown among any number of others. */
+    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /**
      * Each change of a leader, of the members, of an agent's state, a client, an allocation or a deployment, in the order of time. It begins
@@ -35,9 +39,15 @@ public final class ClusterOutcome {
     private final List<Event> all;
     private final List<Event> shown = new ArrayList<>();
     private final List<String> gaps;
+    private final boolean isWhole;
+
+    /** When the logs were last saved. */
+    private final long endNanos;
 
     /** The kinds of events, in the order of the summary. JSON has their names. */
     public enum Kind {
+        MACHINES_OFF,
+        MACHINES_PAUSED,
         NO_LEADER,
         NEW_LEADER,
         CLIENT_DOWN,
@@ -112,12 +122,12 @@ public final class ClusterOutcome {
             return kind;
         }
 
-        /** {@code consul} or {@code nomad} for a leader; else the client, the job or the command line. */
+        /** {@code consul} or {@code nomad} for a leader; else the machines, the client, the job or the command line. */
         public String subject() {
             return subject;
         }
 
-        /** The number of allocations that it is about; 1 for the other kinds. */
+        /** The number of allocations or machines that it is about; 1 for the other kinds. */
         public int count() {
             return count;
         }
@@ -143,8 +153,10 @@ public final class ClusterOutcome {
         }
     }
 
-    ClusterOutcome(Observations changes, List<Event> events, List<String> gaps) {
+    ClusterOutcome(Observations changes, List<Event> events, List<String> gaps, long endNanos) {
         this.changes = changes;
+        this.isWhole = gaps.isEmpty();
+        this.endNanos = endNanos;
         this.all = events.stream()
                 .sorted(Comparator.comparingLong(Event::fromNanos))
                 .toList();
@@ -152,11 +164,15 @@ public final class ClusterOutcome {
         for (Kind kind : Kind.values()) {
             List<Event> ofKind = new ArrayList<>(of(kind).toList());
             if (ofKind.size() > FIRST_SHOWN + LAST_SHOWN) {
-                List<Event> middle = ofKind.subList(FIRST_SHOWN, ofKind.size() - LAST_SHOWN);
-                this.gaps.add("This list leaves out " + Words.amount(middle.size(), "events") + " of the kind "
-                        + kind.word() + ", from " + Words.seconds(middle.get(0).fromNanos()) + " to "
-                        + Words.seconds(middle.getLast().fromNanos()) + ".");
-                middle.clear();
+                List<Event> middle = new ArrayList<>(ofKind.subList(FIRST_SHOWN, ofKind.size() - LAST_SHOWN));
+                middle.removeIf(event -> event.toNanos().orElse(Long.MAX_VALUE) > event.fromNanos() + LONG_NANOS);
+                if (!middle.isEmpty()) {
+                    this.gaps.add("This list leaves out " + Words.amount(middle.size(), "events") + " of the kind "
+                            + kind.word() + ", from "
+                            + Words.seconds(middle.getFirst().fromNanos()) + " to "
+                            + Words.seconds(middle.getLast().fromNanos()) + ".");
+                    ofKind.removeAll(middle);
+                }
             }
             shown.addAll(ofKind);
         }
@@ -168,7 +184,7 @@ public final class ClusterOutcome {
         return !changes.all().isEmpty() || !all.isEmpty() || !gaps.isEmpty();
     }
 
-    /** Returns the events in the order of time. Of many of one kind it has the first and the last, and {@link #gaps} says so. */
+    /** Returns the events in the order of time. Of many of one kind it has the first, the last and the long ones, and {@link #gaps} says so. */
     public List<Event> events() {
         return List.copyOf(shown);
     }
@@ -189,16 +205,30 @@ public final class ClusterOutcome {
         return leader;
     }
 
-    /** Counts all events, also those that are left out, in a few short sentences. */
+    /** Counts all events, also those that are left out, in a few short sentences. What has lasted until the end comes first. */
     public String summary() {
-        if (all.isEmpty()) {
-            return "The record shows no change of a leader, no lost allocation, no deployment and no failed command.";
-        }
+        return summary(0);
+    }
+
+    /** The same, with the number of faults that were never healed. */
+    String summary(long activeFaults) {
         List<String> sentences = new ArrayList<>();
-        for (ClusterSystem system : ClusterSystem.values()) {
-            addLeaders(system, sentences);
-        }
-        add(sentences, "clients", clients(Kind.CLIENT_DOWN), "went down");
+        addMachines(lasting(Kind.MACHINES_OFF).mapToInt(Event::count).sum(), "down at the end", sentences);
+        Stream.of(ClusterSystem.values())
+                .filter(this::endsWithoutLeader)
+                .forEach(system -> addLeaders(system, sentences));
+        add(sentences, "clients", lasting(Kind.CLIENT_DOWN).count(), "stayed down until the end");
+        add(sentences, "faults", activeFaults, (activeFaults == 1 ? "was" : "were") + " active at the end");
+        addMachines(Kind.MACHINES_OFF, "off", sentences);
+        addMachines(Kind.MACHINES_PAUSED, "paused", sentences);
+        Stream.of(ClusterSystem.values())
+                .filter(system -> !endsWithoutLeader(system))
+                .forEach(system -> addLeaders(system, sentences));
+        add(
+                sentences,
+                "clients",
+                clients(Kind.CLIENT_DOWN) - lasting(Kind.CLIENT_DOWN).count(),
+                "went down");
         add(sentences, "clients", clients(Kind.CLIENT_DRAINED), "had a drain");
         add(
                 sentences,
@@ -216,24 +246,67 @@ public final class ClusterOutcome {
                 count(Kind.DEPLOYMENT_UNFINISHED, "unfinished"),
                 count(Kind.DEPLOYMENT_SUCCESSFUL, "successful"));
         add(sentences, "commands", of(Kind.COMMAND_FAILED).count(), "failed");
+        if (all.isEmpty()) {
+            sentences.add(
+                    "The record shows no change of a leader, no lost allocation, no deployment and no failed command.");
+        }
+        if (!isWhole) {
+            sentences.add("The record has gaps.");
+        }
         return String.join(" ", sentences);
+    }
+
+    private void addMachines(Kind kind, String state, List<String> sentences) {
+        List<Event> ended =
+                of(kind).filter(event -> event.toNanos().isPresent()).toList();
+        if (ended.size() == 1) {
+            addMachines(ended.getFirst().count(), state + " for " + length(ended), sentences);
+        } else if (!ended.isEmpty()) {
+            sentences.add("Machines were " + state + " " + ended.size() + " times, for " + length(ended) + " in all.");
+        }
+    }
+
+    private static void addMachines(int count, String what, List<String> sentences) {
+        add(sentences, "machines", count, (count == 1 ? "was " : "were ") + what);
+    }
+
+    private Stream<Event> lasting(Kind kind) {
+        return of(kind).filter(event -> event.toNanos().isEmpty());
+    }
+
+    private boolean endsWithoutLeader(ClusterSystem system) {
+        return lasting(Kind.NO_LEADER).anyMatch(event -> event.subject().equals(Words.of(system)));
+    }
+
+    /** How long they have lasted together, as far as the record goes. Times that overlap count once. */
+    private String length(List<Event> events) {
+        long total = 0;
+        long counted = Long.MIN_VALUE;
+        for (Event event : events) {
+            long to = event.toNanos().orElse(endNanos);
+            total += Math.max(0, to - Math.max(counted, event.fromNanos()));
+            counted = Math.max(counted, to);
+        }
+        return Words.length(total);
     }
 
     private void addLeaders(ClusterSystem system, List<String> sentences) {
         List<Event> without = of(Kind.NO_LEADER)
                 .filter(event -> event.subject().equals(Words.of(system)))
                 .toList();
-        if (!without.isEmpty()) {
-            long ended = without.stream()
-                    .mapToLong(event -> event.toNanos().orElse(event.fromNanos()) - event.fromNanos())
-                    .sum();
-            String times = without.size() == 1 ? "" : " " + without.size() + " times,";
-            boolean lasts = without.getLast().toNanos().isEmpty();
-            String end = without.size() == 1 ? " at the end." : " and none at the end.";
-            String length = " for " + Words.length(ended) + (without.size() == 1 ? "." : " in all.");
-            sentences.add(Words.title(system) + " had no leader" + times + (lasts ? end : length));
+        String name = Words.title(system);
+        if (endsWithoutLeader(system)) {
+            sentences.add(name + "'s outage lasted until the end: it had no leader for at least "
+                    + length(List.of(without.getLast())) + ".");
+            if (without.size() > 1) {
+                sentences.add("In all it had none " + without.size() + " times, for at least " + length(without) + ".");
+            }
+        } else if (without.size() == 1) {
+            sentences.add(name + " had no leader for " + length(without) + ".");
+        } else if (!without.isEmpty()) {
+            sentences.add(name + " had no leader " + without.size() + " times, for " + length(without) + " in all.");
         } else if (of(Kind.NEW_LEADER).anyMatch(event -> event.subject().equals(Words.of(system)))) {
-            sentences.add(Words.title(system) + "'s leader changed.");
+            sentences.add(name + "'s leader changed.");
         }
     }
 

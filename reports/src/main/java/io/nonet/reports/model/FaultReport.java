@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,6 +34,14 @@ public record FaultReport(
         Map<FaultStage, Reached> stages) {
     /** The kind of a fault that ends without being healed. */
     static final String RESTART = "restart";
+
+    static final String POWER_CUT = "machine-down";
+
+    /** The kinds that say all that such a fault does. */
+    private static final Set<String> WITHOUT_SIZE = Set.of("kill", "stop", "pause", RESTART, POWER_CUT);
+
+    /** What goes without saying for a fault of the network. */
+    private static final Pattern USUAL = Pattern.compile("^drop, (tcp and udp($|, ))?|, tcp and udp(?! of)");
 
     private static final int MAX_DETAIL = 300;
 
@@ -61,7 +70,7 @@ public record FaultReport(
     /** Returns a text such as {@code consul-0 was cut off from 8 nodes}. */
     public static String inWords(Fault fault) {
         return fault.affected().isPresent()
-                ? of(fault).effect()
+                ? of(fault).reached(0, fault).effect()
                 : fault.kind() + " " + String.join(", ", fault.targets());
     }
 
@@ -87,10 +96,53 @@ public record FaultReport(
         return new FaultReport(id, kind, targets, affected, early, more);
     }
 
+    /** Its id, kind, nodes and size, such as {@code f3 latency consul-0 | 8 nodes (300 ms, jitter 0 ms)}. */
+    public String name() {
+        return name(id, kind, targets, deed());
+    }
+
+    /**
+     * The same for a fault of a running cluster.
+     *
+     * @param deed what its injection does, such as {@code latency 300 ms, jitter 0 ms, tcp and udp}
+     */
+    public static String name(String id, String kind, List<String> targets, String deed) {
+        return label(id, kind) + " " + brief(targets) + size(kind, deed);
+    }
+
+    /** Each mention of a fault begins with this. Some ids end in the kind already. */
+    private static String label(String id, String kind) {
+        return Words.shortened(id.endsWith(kind) ? id : id + " " + kind, MAX_LENGTH);
+    }
+
+    private String deed() {
+        return Optional.ofNullable(stages.get(FaultStage.INJECTED))
+                .map(Reached::detail)
+                .orElse("");
+    }
+
+    /** What the kind does not say, in parentheses after a space; it may be empty. */
+    private static String size(String kind, String deed) {
+        String own = deed.startsWith(kind + " ") ? deed.substring(kind.length() + 1) : deed;
+        String size = USUAL.matcher(own).replaceAll("");
+        return WITHOUT_SIZE.contains(kind) || size.isEmpty() ? "" : " (" + Words.shortened(size, MAX_LENGTH) + ")";
+    }
+
+    /** Whether it was not healed until the end of the record. A restart needs no healing. */
+    public boolean isActive() {
+        return !kind.equals(RESTART)
+                && at(FaultStage.HEALED).isEmpty()
+                && at(FaultStage.HEAL_PROVED).isEmpty();
+    }
+
+    /** When it reached its first stage, since the run began. */
+    public long fromNanos() {
+        return stages.values().iterator().next().nanos();
+    }
+
     /** The fault's lane in the timeline. One that was confirmed is in effect from its start: the proof may come after the election that it caused. */
     LaneBuilder lane() {
-        // Some ids end in the kind already.
-        LaneBuilder lane = new LaneBuilder(id.endsWith(kind) ? id : id + " " + kind);
+        LaneBuilder lane = new LaneBuilder(name());
         String what = kind + " " + String.join(", ", targets) + ": ";
         stages.forEach((stage, reached) -> {
             long nanos = reached.nanos();
@@ -166,13 +218,14 @@ public record FaultReport(
                 && !proofOfHealing().orElse("").startsWith(Fault.NOT_VERIFIED);
     }
 
-    /** Returns a text such as {@code From 6.9 s to 15.7 s consul-0 was cut off from 8 nodes.} */
+    /** Returns a text such as {@code f1 partition: from 6.9 s to 15.7 s consul-0 was cut off from 8 nodes.} */
     String sentence() {
-        String begun = Words.seconds(stages.values().iterator().next().nanos());
+        String begun = Words.seconds(fromNanos());
         String end = at(FaultStage.HEALED).map(Words::seconds).orElse("the end");
-        return (kind.equals(RESTART) || end.equals(begun)
-                        ? "At " + begun
-                        : "From " + begun + (endedEarly() ? " to at most " : " to ") + end)
+        return label(id, kind) + ": "
+                + (kind.equals(RESTART) || end.equals(begun)
+                        ? "at " + begun
+                        : "from " + begun + (endedEarly() ? " to at most " : " to ") + end)
                 + " "
                 + effect()
                 + (at(FaultStage.PROVED).isPresent() ? "." : ", effect not confirmed.");
@@ -189,8 +242,10 @@ public record FaultReport(
             case "kill" -> agent() + " was killed";
             case "stop" -> agent() + " was stopped";
             case RESTART -> agent() + " was restarted";
-            case "machine-down" -> briefTargets() + " was powered off";
-            default -> "the fault " + Words.shortened(kind, MAX_LENGTH) + " was active on " + briefTargets();
+            case POWER_CUT -> briefTargets() + " was powered off";
+            default ->
+                "the fault " + Words.shortened(kind, MAX_LENGTH) + " was active on " + briefTargets()
+                        + size(kind, deed());
         };
     }
 
@@ -229,6 +284,10 @@ public record FaultReport(
 
     /** The targets as they were recorded, with long lists of names abbreviated. */
     private String briefTargets() {
+        return brief(targets);
+    }
+
+    private static String brief(List<String> targets) {
         String all = Words.shortened(String.join(", ", targets), MAX_TARGETS);
         String counted =
                 MANY_NODES.matcher(all).replaceAll(found -> found.group().split(",", -1).length + " nodes");

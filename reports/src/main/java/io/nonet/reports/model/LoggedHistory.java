@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  */
 final class LoggedHistory {
     private static final Pattern TERM = Pattern.compile(" term=(\\d{1,18})");
-    private static final Set<String> DEADLY_FAULTS = Set.of("kill", "stop", "machine-down", FaultReport.RESTART);
+    private static final Set<String> DEADLY_FAULTS = Set.of("kill", "stop", FaultReport.POWER_CUT, FaultReport.RESTART);
 
     /** A leader that lives logs that it misses a follower, at most this long before that follower misses it. */
     private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -82,6 +82,26 @@ final class LoggedHistory {
             raft.computeIfAbsent(node, server -> new TreeMap<>()).putIfAbsent(nanos, text);
         }
         LoggedEvent.of(text).ifPresent(event -> lines.add(new Line(nanos, node, event, text)));
+    }
+
+    /** Tells what an agent could not log: that it has ended with its machine, or was paused with it. */
+    void add(Absence absence) {
+        String node = absence.node();
+        if (!absence.cause().isCertain() || !isLastOfProcess.containsKey(node) || !hasElection()) {
+            return;
+        }
+        if (absence.cause() != Absence.Cause.PAUSED) {
+            lines.add(new Line(absence.fromNanos(), node, LoggedEvent.STOPPED, ""));
+            return;
+        }
+        lines.add(new Line(absence.fromNanos(), node, LoggedEvent.FOLLOWS, PAUSED));
+        if (!stepsDown(node, absence.toNanos())) {
+            lines.add(new Line(absence.toNanos(), node, LoggedEvent.ELECTED, RESUMED));
+        }
+    }
+
+    Set<String> servers() {
+        return raft.keySet();
     }
 
     /** Whether the logs tell who leads. They do not at a level above INFO. */
@@ -210,6 +230,7 @@ final class LoggedHistory {
                         .matcher(line.text())
                         .results()
                         .forEach(member -> update(view, member.group(2), member.group(1)));
+            case MACHINE_BACK -> {}
         }
         Set<String> missed = new TreeSet<>();
         if (!leader.equals(before)) {

@@ -161,7 +161,8 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                     + sentence(run.ending().reason());
         }
         if (run.ending().byHand()) {
-            return run.outcome().summary() + " " + sentence(run.ending().reason());
+            long active = run.faults().stream().filter(FaultReport::isActive).count();
+            return run.outcome().summary(active) + " " + sentence(run.ending().reason());
         }
         Optional<RehearsalSummary> rehearsal = RehearsalSummary.of(run);
         if (rehearsal.isPresent()) {
@@ -242,14 +243,26 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         }
     }
 
+    /** The faults of a run; first those that were never healed. */
+    public static List<FaultReport> activeFirst(RunReport run) {
+        return run.faults().stream()
+                .sorted(Comparator.comparing(fault -> !fault.isActive()))
+                .toList();
+    }
+
+    /** Puts the time of day before a text about this time since the run began. */
+    public static String dated(RunReport run, long nanos, String text) {
+        return Words.timeOfDay(run.started().startedAt(), nanos) + " – " + text;
+    }
+
     private static void faults(RunReport run, List<String> story) {
         int room = run.outcome().isRecorded() ? MAX_FAULTS_BY_HAND : MAX_FAULTS;
         int more = run.allFaults();
-        for (FaultReport fault : run.faults()) {
+        for (FaultReport fault : activeFirst(run)) {
             String leaders = leadersHit(run, fault);
             // The fault of a leader is the one that explains the most.
-            if (room-- > 0 || !leaders.isEmpty()) {
-                story.add(fault.sentence() + leaders);
+            if (room-- > 0 || fault.isActive() || !leaders.isEmpty()) {
+                story.add(dated(run, fault.fromNanos(), fault.sentence() + leaders));
                 more--;
             }
         }
@@ -390,13 +403,13 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .collect(Collectors.joining("\n"));
     }
 
-    /** The ids of the first faults of this kind; empty unless the run passed. */
+    /** The names of the first faults of this kind; empty unless the run passed. */
     private static String faultsOfPassedRun(RunReport run, Predicate<FaultReport> which) {
         return run.faults().stream()
                 .filter(fault -> run.passed() && which.test(fault))
                 .limit(MAX_FAULTS)
-                .map(FaultReport::id)
-                .collect(Collectors.joining(", "));
+                .map(FaultReport::name)
+                .collect(Collectors.joining("; "));
     }
 
     /**

@@ -35,6 +35,9 @@ final class OlderRuns {
 
     private static final String ENDED_EARLY = "it had ended earlier, at an unknown time";
 
+    /** The detail of an injection that was an object's fields, which make no name for a fault. */
+    private static final String DUMP = "NetworkFault[";
+
     private OlderRuns() {}
 
     static TimedObservation<?> upgraded(TimedObservation<?> seen) {
@@ -64,7 +67,7 @@ final class OlderRuns {
                     fault.kind(),
                     fault.targets(),
                     fault.stage(),
-                    fault.detail(),
+                    fault.detail().filter(detail -> !detail.startsWith(DUMP)),
                     Optional.of(affected(fault)),
                     endedEarly,
                     Optional.empty());

@@ -44,6 +44,7 @@ final class OutcomeReader {
     private static final int MAX_COMMAND_LENGTH = 200;
 
     private final WorkByHand work;
+    private final AgentHistory agents;
     private final Observations seen;
     private final List<Event> events = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
@@ -51,15 +52,18 @@ final class OutcomeReader {
     /** When the logs and Nomad's memory were last saved. */
     private final long endNanos;
 
-    private OutcomeReader(WorkByHand work, Observations seen, long endNanos) {
+    private OutcomeReader(WorkByHand work, AgentHistory agents, Observations seen, long endNanos) {
         this.work = work;
+        this.agents = agents;
         this.seen = seen;
         this.endNanos = endNanos;
     }
 
     /** @param seen all that followed the launch, in the order of time */
-    static ClusterOutcome read(WorkByHand work, Observations seen) {
-        OutcomeReader reader = new OutcomeReader(work, seen, work.savedNanos().orElse(0));
+    static ClusterOutcome read(WorkByHand work, AgentHistory agents, Observations seen) {
+        OutcomeReader reader =
+                new OutcomeReader(work, agents, seen, work.savedNanos().orElse(0));
+        reader.events.addAll(AbsenceEvents.of(agents.absences(), work.nodes(), reader.endNanos));
         if (work.savedNanos().isPresent()) {
             Stream.of(ClusterSystem.values()).filter(work::runs).forEach(reader::leaders);
         }
@@ -72,7 +76,7 @@ final class OutcomeReader {
         List<TimedObservation<?>> changes = seen.all().stream()
                 .filter(change -> CHANGES.contains(change.observation().getClass()))
                 .toList();
-        return new ClusterOutcome(new Observations(changes), reader.events, reader.gaps);
+        return new ClusterOutcome(new Observations(changes), reader.events, reader.gaps, reader.endNanos);
     }
 
     private void leaders(ClusterSystem system) {
@@ -90,7 +94,13 @@ final class OutcomeReader {
             Optional<String> before = changes.get(i - 1).observation().leader();
             Optional<String> now = changes.get(i).observation().leader();
             long nanos = changes.get(i).nanos();
-            if (before.isPresent() && now.isEmpty()) {
+            if (now.isEmpty() && agents.lacksAServer(system, nanos)) {
+                gaps.add("From " + Words.seconds(nanos) + " to "
+                        + (i + 1 < changes.size()
+                                ? Words.seconds(changes.get(i + 1).nanos())
+                                : "the end")
+                        + " it is unknown whether " + name + " had a leader, since the log of a server is missing.");
+            } else if (before.isPresent() && now.isEmpty()) {
                 Optional<TimedObservation<LeaderChanged>> next =
                         changes.stream().skip(i + 1L).findFirst();
                 String after = next.flatMap(change -> change.observation().leader())
@@ -213,15 +223,18 @@ final class OutcomeReader {
     }
 
     private void gaps() {
-        // The removal begins by saving, and then leaves nothing to save.
-        boolean goesOn = work.recorded().stream()
-                .anyMatch(command -> !command.words().get(0).equals("down") && work.nanos(command.ended()) > endNanos);
         if (work.savedNanos().isEmpty()) {
             gaps.add(
                     "The logs and Nomad's state were never saved, so leaders, allocations and deployments are unknown.");
-        } else if (goesOn) {
+        } else if (work.goesOnAfterSaving()) {
             gaps.add("The logs and Nomad's state were last saved at " + Words.seconds(endNanos)
                     + ", so what the cluster did later is unknown.");
+        }
+        List<String> missing =
+                work.nodes().stream().filter(node -> !work.hasLogs(node)).toList();
+        if (work.savedNanos().isPresent() && !missing.isEmpty()) {
+            gaps.add(
+                    "The record has no logs of " + String.join(", ", missing) + ", so what happened there is unknown.");
         }
         work.warningsOfSaving().stream().map(Narrative::sentence).forEach(gaps::add);
     }

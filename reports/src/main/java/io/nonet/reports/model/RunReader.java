@@ -82,7 +82,9 @@ public final class RunReader {
     /** There may be twice as many violations. */
     private static final int MAX_HISTORIES = 24;
 
+    /** There is room for as many more that were never healed. */
     private static final int MAX_FAULTS = 300;
+
     /** There is one for each disturbance and job. */
     private static final int MAX_JOB_TRIALS = 500;
 
@@ -306,12 +308,19 @@ public final class RunReader {
     }
 
     private void add(long nanos, Fault fault) {
-        if (faults.size() == MAX_FAULTS && !faults.containsKey(fault.id())) {
-            faultsLeftOut.add(fault.id());
+        if (faultsLeftOut.contains(fault.id())) {
             return;
         }
-        FaultReport begun = FaultReport.of(fault);
-        faults.put(fault.id(), faults.getOrDefault(fault.id(), begun).reached(nanos, fault));
+        boolean hasRoom = faults.size() < MAX_FAULTS
+                || faults.keySet().stream().limit(MAX_FAULTS).anyMatch(fault.id()::equals);
+        FaultReport reached =
+                faults.getOrDefault(fault.id(), FaultReport.of(fault)).reached(nanos, fault);
+        if (hasRoom || (reached.isActive() && faults.size() < 2 * MAX_FAULTS)) {
+            faults.put(fault.id(), reached);
+        } else {
+            faults.remove(fault.id());
+            faultsLeftOut.add(fault.id());
+        }
     }
 
     /** A rehearsal may know only afterwards at which step its problem has shown. That is the last one of this name. */
@@ -351,7 +360,7 @@ public final class RunReader {
         Ending ending = Ending.of(Optional.ofNullable(finished), end, isAborted);
         List<String> attachments;
         if (work.isEmpty()) {
-            attachments = addAgents(files);
+            attachments = addAgents(work, files);
         } else {
             attachments = add(work, files);
             ending = ending.afterWorkByHand(kept.isFull());
@@ -405,7 +414,7 @@ public final class RunReader {
      * Adds the agents' logs for the run of a test. One of an earlier release has the agents' logs only if it has kept its files. Returns
      * the names of these.
      */
-    private List<String> addAgents(NodeFiles files) {
+    private List<String> addAgents(WorkByHand work, NodeFiles files) {
         AgentHistory agents = new AgentHistory(files.first());
         agentLogs.forEach(
                 own -> files.addLines(own.node() + "/" + own.service(), own.lines().stream(), List.of(agents)));
@@ -420,7 +429,7 @@ public final class RunReader {
         long endNanos = lastNanos;
         add(
                 agents,
-                agents.merged(recorded, placedNanos).stream()
+                agents.merged(recorded, work, placedNanos).stream()
                         .filter(seen -> seen.nanos() <= endNanos)
                         .toList());
         return names;
@@ -434,7 +443,13 @@ public final class RunReader {
         List<String> names = files.read(List.of(log::addLogLine, agents));
         List<TimedObservation<?>> all = work.with(agents);
         add(agents, all);
-        outcome = OutcomeReader.read(work, new Observations(all));
+        outcome = OutcomeReader.read(work, agents, new Observations(all));
+        boolean isSilent = agents.servers(ClusterSystem.NOMAD).stream()
+                .anyMatch(server ->
+                        work.stateWhenSaved(server, Optional.of("nomad")).isPresent());
+        if (isSilent) {
+            cluster.nomadGaveNoAnswer();
+        }
         return names;
     }
 
@@ -447,6 +462,7 @@ public final class RunReader {
             }
             unknown.forEach(system -> cluster.leaderIsUnknown(seen.nanos(), system));
         }
+        cluster.add(agents);
     }
 
     private List<LaneGroup> lanes(List<TypedCommand> commands) {
@@ -465,8 +481,8 @@ public final class RunReader {
                 cluster.leadersAndMembers(lastNanos),
                 cluster.nodes(lastNanos),
                 new LaneGroup("Steps and checks", LaneBuilder.build(stepsAndChecks, lastNanos), 0),
-                cluster.deployments.build(lastNanos),
-                cluster.allocations.build(lastNanos)));
+                cluster.deployments(lastNanos),
+                cluster.allocations(lastNanos)));
         groups.removeIf(group -> group.lanes().isEmpty());
         return LaneBuilder.limited(groups, MAX_BARS);
     }

@@ -5,20 +5,26 @@ import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.CommandStarted;
 import io.nonet.observe.Observation.Fault;
+import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observation.RunStarted;
+import io.nonet.observe.Observation.State;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.reports.model.internal.Words;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The commands that the user has run on a cluster that {@code nonet up} left running, and what they recorded. Each command is a process of
@@ -30,6 +36,7 @@ final class WorkByHand {
     private final List<TypedCommand> commands = new ArrayList<>();
     private final List<RecordedCommand> recorded;
     private final Observations gathered;
+    private final Path logs;
 
     /**
      * @param first the launch's first observation
@@ -40,6 +47,7 @@ final class WorkByHand {
         this.launchNanos = launchNanos;
         this.recorded = run.commands();
         this.gathered = new Observations(run.gathered());
+        this.logs = run.folder().resolve(NodeFiles.FOLDER);
         for (RecordedCommand command : recorded) {
             long from = nanos(command.started());
             commands.add(new TypedCommand(
@@ -103,6 +111,47 @@ final class WorkByHand {
                 .max();
     }
 
+    /** Whether commands have followed since then. The removal begins by saving, and then leaves nothing to save. */
+    boolean goesOnAfterSaving() {
+        long saved = savedNanos().orElse(0);
+        return recorded.stream()
+                .anyMatch(command -> !command.words().getFirst().equals("down") && nanos(command.ended()) > saved);
+    }
+
+    /** Of a machine or an agent: {@code DOWN} if it was off then, {@code FROZEN} if it gave no answer, and else empty. */
+    Optional<State> stateWhenSaved(String node, Optional<String> service) {
+        return gathered.values(NodeState.class).stream()
+                .filter(state -> state.node().equals(node) && state.service().equals(service))
+                .map(NodeState::state)
+                .findFirst();
+    }
+
+    /** The names of the nodes at the launch. */
+    List<String> nodes() {
+        return ((RunStarted) first.observation())
+                .nodes().stream().map(RunStarted.Node::name).toList();
+    }
+
+    boolean hasLogs(String node) {
+        return Files.isDirectory(logs.resolve(node));
+    }
+
+    /** Whether {@code nonet stop} was stopping the whole cluster at this time, or began at most {@code slackNanos} later. */
+    boolean stopAt(long nanos, long slackNanos) {
+        return stops().anyMatch(stop -> stop.fromNanos() - slackNanos <= nanos && nanos <= stop.toNanos());
+    }
+
+    /** When the first such command began that has succeeded after this time. */
+    OptionalLong firstStopAfter(long nanos) {
+        return stops().filter(stop -> stop.exitCode().orElse(-1) == 0 && stop.toNanos() >= nanos)
+                .mapToLong(TypedCommand::fromNanos)
+                .findFirst();
+    }
+
+    private Stream<TypedCommand> stops() {
+        return commands.stream().filter(command -> command.line().equals("stop"));
+    }
+
     /** What could not be saved then. */
     List<String> warningsOfSaving() {
         return gathered.values(Step.class).stream().map(Step::description).toList();
@@ -125,7 +174,9 @@ final class WorkByHand {
                 }
             }
         }
-        gathered.all().forEach(seen -> all.add(onRunClock(seen)));
-        return agents.merged(all, launchNanos);
+        gathered.all().stream()
+                .filter(seen -> !(seen.observation() instanceof NodeState))
+                .forEach(seen -> all.add(onRunClock(seen)));
+        return agents.merged(all, this, launchNanos);
     }
 }

@@ -136,7 +136,7 @@ class AgentHistoryTest {
 
         assertThat(report.faults()).map(fault -> fault.missingStage().isEmpty()).containsExactly(false, true);
         assertThat(report.faults().get(1).stageTimes()).contains("42 probes");
-        assertThat(bars(report, "f1 partition")).last().isEqualTo("4 UNPROVED");
+        assertThat(bars(report, "f1 partition a | b,c")).last().isEqualTo("4 UNPROVED");
         assertThat(Page.ofRun(report)).doesNotContain("recovered");
     }
 

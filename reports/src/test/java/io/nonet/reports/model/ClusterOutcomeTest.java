@@ -124,7 +124,8 @@ class ClusterOutcomeTest {
 
         assertThat(text.substring(0, text.indexOf("first-command")))
                 .containsSubsequence(
-                        "Nomad had no leader at the end. Deployments: 1 failed. 1 command failed.",
+                        "lasted until the end",
+                        "at least 80.0 s. Deployments: 1 failed. 1 command failed.",
                         "web version 1 failed: Failed due to progress deadline",
                         "From 20.0 s to the end of the record",
                         "a: No cluster leader");
@@ -132,6 +133,17 @@ class ClusterOutcomeTest {
         if (format == ReportFormat.HTML) {
             assertThat(text).doesNotContain("<img src=x");
         }
+    }
+
+    @Test
+    void anOutageThatLastsIsCalledSoWithTheTotalOfAll() throws IOException {
+        log(20, "a", FOLLOWS);
+        log(23, "a", ELECTED);
+        log(60, "a", FOLLOWS);
+        gathered.at(70, new NodeRegistered("b", "down", true, false));
+
+        assertThat(read().outcome().summary())
+                .containsSubsequence("lasted until the end", "40.0 s", "2 times", "43.0 s", "1 client stayed down");
     }
 
     @Test
@@ -152,7 +164,9 @@ class ClusterOutcomeTest {
     @Test
     void aPausedLeaderIsNoLeaderAndIsNeverHiddenBehindOtherFaults() throws IOException {
         for (int i = 0; i < 25; i++) {
-            command(10, "pause follower").at(10, fault("pause", "follower-" + i, FaultStage.INJECTED));
+            command(10, "pause follower")
+                    .at(10, fault("pause", "follower-" + i, FaultStage.INJECTED))
+                    .at(11, fault("pause", "follower-" + i, FaultStage.HEALED));
         }
         command(20, "pause a --for 10s")
                 .at(20, fault("pause", "a", FaultStage.INJECTED))
@@ -226,6 +240,18 @@ class ClusterOutcomeTest {
         assertThat(outcome.events()).hasSize(16);
         assertThat(outcome.lines().get(0)).endsWith("Its output is not recorded, as with a terminal.");
         assertThat(outcome.gaps()).singleElement().asString().contains("leaves out 25 events");
+    }
+
+    @Test
+    void manyShortOutagesHideNoLongOne() throws IOException {
+        for (int second = 10; second < 98; second += second == 24 ? 42 : 2) {
+            log(second, "a", FOLLOWS);
+            log(second + (second == 24 ? 40 : 1), "a", ELECTED);
+        }
+
+        ClusterOutcome outcome = read().outcome();
+
+        assertThat(outcome.events()).hasSize(16).anyMatch(event -> event.text().contains("(40.0 s)"));
     }
 
     @Test

@@ -54,7 +54,7 @@ class NarrativeTest {
         assertThat(told.story())
                 .containsExactly(
                         "2 steps: the leader is cut off; the others elect a leader.",
-                        "From 2.0 s to 5.0 s consul-0 was cut off from 4 nodes.",
+                        "12:00:02 UTC – f1 partition: from 2.0 s to 5.0 s consul-0 was cut off from 4 nodes.",
                         "Clients sent 2 requests: 1 answered, 1 with an unknown outcome."
                                 + " Half of the answers took at most 10 ms, the slowest 10 ms.",
                         "Closest to its limit: election time, 4 seconds of at most 5 seconds.");
@@ -237,12 +237,20 @@ class NarrativeTest {
                         .at(
                                 number,
                                 TestingRun.fault(
-                                        "f" + number, "kill", List.of("a"), FaultStage.INJECTED, Optional.empty())));
+                                        "f" + number,
+                                        "kill",
+                                        List.of("a"),
+                                        number == 29 ? FaultStage.INJECTED : FaultStage.HEALED,
+                                        Optional.empty())));
         assertThat(tell(run).story())
                 .hasSize(5)
                 .contains(
                         "30 steps: s0; s1; s2; s3; s4; s5; s6; s7; s8; s9; and 20 more.",
-                        "27 more faults were injected.");
+                        "27 more faults were injected.")
+                .element(1)
+                .as("the active fault")
+                .asString()
+                .contains("f29");
     }
 
     @Test
@@ -265,45 +273,65 @@ class NarrativeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "partition, 'a | b', From 1.0 s to 3.0 s a was cut off from b.",
-        "partition, 'a,b | c', 'From 1.0 s to 3.0 s a,b were cut off from c.'",
-        "partition, a > b, From 1.0 s to 3.0 s a could not send to b.",
-        "partition, 'ring of a,b,c', 'From 1.0 s to 3.0 s the network was partitioned: ring of a,b,c.'",
-        "pause, consul-0/consul, From 1.0 s to 3.0 s Consul on consul-0 was paused.",
-        "kill, n/nomad, From 1.0 s to 3.0 s Nomad on n was killed.",
-        "stop, n/dockerd, From 1.0 s to 3.0 s n/dockerd was stopped.",
-        "restart, n/nomad, At 1.0 s Nomad on n was restarted.",
-        "machine-down, n, From 1.0 s to 3.0 s n was powered off.",
-        "latency, 'a | b', From 1.0 s to 3.0 s the fault latency was active on a | b."
+        "partition, 'a | b', from 1.0 s to 3.0 s a was cut off from b.",
+        "partition, 'a,b | c', 'from 1.0 s to 3.0 s a,b were cut off from c.'",
+        "partition, a > b, from 1.0 s to 3.0 s a could not send to b.",
+        "partition, 'ring of a,b,c', 'from 1.0 s to 3.0 s the network was partitioned: ring of a,b,c.'",
+        "pause, consul-0/consul, from 1.0 s to 3.0 s Consul on consul-0 was paused.",
+        "kill, n/nomad, from 1.0 s to 3.0 s Nomad on n was killed.",
+        "stop, n/dockerd, from 1.0 s to 3.0 s n/dockerd was stopped.",
+        "restart, n/nomad, at 1.0 s Nomad on n was restarted.",
+        "machine-down, n, from 1.0 s to 3.0 s n was powered off.",
+        "latency, 'a | b', from 1.0 s to 3.0 s the fault latency was active on a | b."
     })
     void saysWhatAFaultDid(String kind, String target, String sentence) {
         TestingRun run = new TestingRun()
                 .at(1, fault(kind, target, FaultStage.INJECTED))
                 .at(2, fault(kind, target, FaultStage.PROVED))
                 .at(3, fault(kind, target, FaultStage.HEALED));
-        assertThat(tell(run).story()).containsExactly(sentence);
+        assertThat(tell(run).story()).containsExactly("12:00:01 UTC – f1 " + kind + ": " + sentence);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "'drop, tcp and udp', From 1.0 s to the end a was cut off from b.",
-        "'drop, udp', From 1.0 s to the end a was cut off from b (only UDP).",
-        "'refuse, tcp of consul', From 1.0 s to the end a was cut off from b (only TCP of Consul).",
-        "'drop, tcp and udp of nomad', From 1.0 s to the end a was cut off from b (only traffic of Nomad).",
-        "'NetworkFault[links=LinkFault[drop, udp]]', From 1.0 s to the end a was cut off from b."
+        "'drop, tcp and udp', from 1.0 s to the end a was cut off from b.",
+        "'drop, udp', from 1.0 s to the end a was cut off from b (only UDP).",
+        "'refuse, tcp of consul', from 1.0 s to the end a was cut off from b (only TCP of Consul).",
+        "'drop, tcp and udp of nomad', from 1.0 s to the end a was cut off from b (only traffic of Nomad).",
+        "'NetworkFault[links=LinkFault[drop, udp]]', from 1.0 s to the end a was cut off from b."
     })
     void saysWhichTrafficAPartitionAffected(String detail, String sentence) {
         TestingRun run = new TestingRun()
                 .at(1, TestingRun.fault("f1", "partition", List.of("a | b"), FaultStage.INJECTED, Optional.of(detail)))
                 .at(2, fault("partition", "a | b", FaultStage.PROVED));
-        assertThat(tell(run).story()).containsExactly(sentence);
+        assertThat(tell(run).story()).containsExactly("12:00:01 UTC – f1 partition: " + sentence);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "latency, a | b, 'latency 300 ms, jitter 0 ms, tcp and udp', 'f1 latency a | b (300 ms, jitter 0 ms)'",
+        "loss, 'a > b,c,d,e', 'loss 30 %, udp of nomad', 'f1 loss a > 4 nodes (30 %, udp of nomad)'",
+        "partition, a | b, 'drop, tcp and udp', f1 partition a | b",
+        "kill, a/consul, SIGKILL, f1 kill a/consul"
+    })
+    void aFaultHasOneNameWithItsNodesAndSize(String kind, String target, String deed, String name) {
+        RunReport run = RunReader.read(new TestingRun()
+                .at(1, TestingRun.fault("f1 " + kind, kind, List.of(target), FaultStage.INJECTED, Optional.of(deed)))
+                .write(folder));
+
+        assertThat(FaultReport.name("f1", kind, List.of(target), deed)).isEqualTo(name);
+        assertThat(run.lanes().getFirst().lanes()).extracting(Lane::name).containsExactly(name);
+        assertThat(Narrative.of(run).story())
+                .singleElement()
+                .asString()
+                .contains("f1 " + kind, name.replaceFirst("[^(]*", ""));
     }
 
     @Test
     void saysIfTheEffectOfAFaultWasNotConfirmed() {
         assertThat(tell(new TestingRun().at(1, fault("pause", "n", FaultStage.INJECTED)))
                         .story())
-                .containsExactly("From 1.0 s to the end n was paused, effect not confirmed.");
+                .containsExactly("12:00:01 UTC – f1 pause: from 1.0 s to the end n was paused, effect not confirmed.");
     }
 
     private static Fault fault(String kind, String target, FaultStage stage) {

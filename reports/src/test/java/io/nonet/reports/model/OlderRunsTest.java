@@ -41,18 +41,20 @@ class OlderRunsTest {
 
         assertThat(older.story())
                 .containsExactly(
-                        "From 1.0 s to at most 2.0 s a was cut off from b,c (only TCP of Consul), effect not confirmed.");
+                        "12:00:01 UTC – f1 partition: from 1.0 s to at most 2.0 s a was cut off from b,c (only TCP of Consul), effect not confirmed.");
         assertThat(tell(
-                        fault("partition", FaultStage.INJECTED, affected),
-                        fault("partition", FaultStage.HEALED, affected)))
-                .isEqualTo(older);
+                                fault("partition", FaultStage.INJECTED, affected),
+                                fault("partition", FaultStage.HEALED, affected))
+                        .story())
+                .isEqualTo(older.story());
     }
 
     @Test
     void aFaultOfAnAgent() throws IOException {
         Narrative older = tell(olderFault("kill", "a/nomad", FaultStage.PROVED, "no process"));
 
-        assertThat(older.story()).containsExactly("From 1.0 s to the end Nomad on a was killed.");
+        assertThat(older.story())
+                .containsExactly("12:00:01 UTC – f1 kill: from 1.0 s to the end Nomad on a was killed.");
         assertThat(tell(fault("kill", FaultStage.PROVED, Affected.ofNode("a", Optional.of("nomad")))))
                 .isEqualTo(older);
     }

@@ -55,7 +55,7 @@ class RunReaderTest {
     @Test
     void aConfirmedFaultIsInEffectFromItsStart() {
         RunReport run = read(faulty(FaultStage.INJECTED, FaultStage.PROVED, FaultStage.HEALED, FaultStage.HEAL_PROVED));
-        assertThat(bars(run, "Faults", "f1 pause"))
+        assertThat(bars(run, "Faults", "f1 pause nomad-server-0/nomad"))
                 .extracting(Bar::tone, Bar::fromNanos, Bar::toNanos)
                 .containsExactly(tuple(Tone.FAULT, 1, 3), tuple(Tone.HEALED, 3, 4), tuple(Tone.DONE, 4, 4));
         assertThat(run.faults().get(0).at(FaultStage.PROVED)).hasValue(2_000_000_000L);
@@ -64,7 +64,9 @@ class RunReaderTest {
     @Test
     void aFaultWithoutProofIsUnproved() {
         RunReport run = read(faulty(FaultStage.INJECTED).at(9, passed()));
-        assertThat(bars(run, "Faults", "f1 pause")).extracting(Bar::tone).containsExactly(Tone.UNPROVED);
+        assertThat(bars(run, "Faults", "f1 pause nomad-server-0/nomad"))
+                .extracting(Bar::tone)
+                .containsExactly(Tone.UNPROVED);
         assertThat(run.faults().get(0).at(FaultStage.PROVED)).isEmpty();
     }
 
@@ -129,9 +131,9 @@ class RunReaderTest {
         assertThat(run.faults().get(0).proof()).isEqualTo("no process");
         assertThat(run.faults().get(0).stages().get(FaultStage.HEAL_PROVED).detail())
                 .isEqualTo("it answers");
-        assertThat(lanes(run, "Faults")).containsExactly("kill-1 kill", "f2 kill");
+        assertThat(lanes(run, "Faults")).containsExactly("kill-1 kill consul-0/consul", "f2 kill consul-0/consul");
         // After the proof that it is gone nothing is told of it.
-        assertThat(bars(run, "Faults", "kill-1 kill"))
+        assertThat(bars(run, "Faults", "kill-1 kill consul-0/consul"))
                 .extracting(Bar::tone, Bar::fromNanos, Bar::toNanos)
                 .endsWith(tuple(Tone.HEALED, 4, 5), tuple(Tone.DONE, 5, 5));
     }
@@ -147,6 +149,21 @@ class RunReaderTest {
         LaneGroup faults = read(run).lanes().get(0);
         assertThat(faults.lanes()).hasSize(300);
         assertThat(faults.leftOut()).isEqualTo(2);
+    }
+
+    @Test
+    void anActiveFaultIsNotOmitted() {
+        TestingRun run = new TestingRun();
+        for (int number = 0; number < 310; number++) {
+            run.at(1, fault("f" + number, "kill", FaultStage.INJECTED, "how"));
+            if (number != 305) {
+                run.at(1, fault("f" + number, "kill", FaultStage.HEALED, "how"));
+            }
+        }
+        RunReport report = read(run);
+
+        assertThat(Narrative.activeFirst(report).getFirst().id()).isEqualTo("f305");
+        assertThat(report.allFaults()).isEqualTo(310);
     }
 
     @ParameterizedTest

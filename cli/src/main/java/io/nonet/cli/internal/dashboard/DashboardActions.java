@@ -14,6 +14,7 @@ import io.nonet.cli.internal.command.OperatorCall;
 import io.nonet.cli.internal.record.CommandRecorder;
 import io.nonet.cluster.Cluster;
 import io.nonet.operator.Operator;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs the actions of a dashboard's buttons, one after the other. A button injects no second fault while its first one is active. */
 final class DashboardActions implements AutoCloseable {
@@ -48,7 +50,7 @@ final class DashboardActions implements AutoCloseable {
     private final AtomicLong ended = new AtomicLong();
 
     /** Why actions have failed since the last press of a button. */
-    private final Map<Action, String> refusals = new ConcurrentHashMap<>();
+    private final Map<Action, Refusal> refusals = new ConcurrentHashMap<>();
 
     /** Results of actions, the newest first. */
     private final Deque<String> messages = new ConcurrentLinkedDeque<>();
@@ -63,6 +65,9 @@ final class DashboardActions implements AutoCloseable {
      * @param command the command that does the same, as which it is recorded
      */
     private record Action(JsonNode request, List<String> command, OperatorCall call) {}
+
+    /** @param causes what stood in the way, or may have: ids of faults, and names of machines that were off */
+    private record Refusal(String why, List<String> causes) {}
 
     DashboardActions(CliContext context, ShownCluster followed) {
         this.context = context;
@@ -84,13 +89,21 @@ final class DashboardActions implements AutoCloseable {
         return pending.isEmpty() && ended.get() == mark;
     }
 
-    /** Adds the fields {@code busy}, {@code refused} and {@code said}. */
+    /** Adds the fields {@code busy}, {@code refused} and {@code said}. A refusal goes once one of its causes has gone. */
     void describe(ObjectNode json) {
+        refusals.values().removeIf(refusal -> !troubles().containsAll(refusal.causes()));
         ArrayNode busy = json.putArray("busy");
         pending.forEach(action -> add(busy, action, String.join(" ", action.command())));
         ArrayNode refused = json.putArray("refused");
-        refusals.forEach((action, why) -> add(refused, action, why));
+        refusals.forEach((action, refusal) -> add(refused, action, refusal.why()));
         messages.forEach(json.putArray("said")::add);
+    }
+
+    private List<String> troubles() {
+        return Stream.concat(
+                        activeIds(followed.cluster()).stream(),
+                        followed.off().stream().map(NodeSpec::name))
+                .toList();
     }
 
     private static void add(ArrayNode list, Action action, String text) {
@@ -181,20 +194,23 @@ final class DashboardActions implements AutoCloseable {
     }
 
     private void run(Action action) {
+        List<String> causes = List.of();
         try {
+            causes = troubles();
             Cluster cluster = followed.cluster();
             List<String> before = activeIds(cluster);
             injected.getOrDefault(action.command(), List.of()).stream()
                     .filter(before::contains)
                     .findFirst()
                     .ifPresentOrElse(
-                            id -> refusals.put(action, "This fault is active already, as " + id + "."),
+                            id -> refusals.put(
+                                    action, new Refusal("This fault is active already, as " + id + ".", List.of(id))),
                             () -> inject(action, cluster, before));
         } catch (RuntimeException e) {
             String why = String.valueOf(e.getMessage());
             addMessage(String.join(" ", action.command()) + ": " + why);
             // The page has a button for that.
-            refusals.put(action, why.replaceFirst(": nonet heal .*", "."));
+            refusals.put(action, new Refusal(why.replaceFirst(": nonet heal .*", "."), causes));
         } finally {
             ended.incrementAndGet();
             pending.remove(action);

@@ -22,6 +22,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.operator.internal.StatusCheck;
+import io.nonet.reports.model.FaultReport;
 import io.nonet.topology.NodeSpec;
 import java.time.Clock;
 import java.time.Duration;
@@ -122,11 +123,17 @@ final class DashboardCluster {
         actions.describe(json);
         ArrayNode faults = json.putArray("faults");
         for (ActiveFault active : Chaos.on(followed.cluster()).active()) {
-            ObjectNode fault = FaultsCommand.json(active);
+            ObjectNode fault = FaultsCommand.json(active).put("name", name(active));
             cardsOf(active.fault()).forEach(fault.putArray("cards")::add);
             faults.add(fault);
         }
         return json;
+    }
+
+    /** As in a report. */
+    private static String name(ActiveFault active) {
+        Fault fault = active.fault();
+        return FaultReport.name(active.id(), fault.kind(), fault.targets(), fault.deed());
     }
 
     /** The nodes or the service whose cards show a fault. Of the nodes of a partition, those are the ones with the most links in it. */

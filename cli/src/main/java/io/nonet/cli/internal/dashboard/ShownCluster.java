@@ -27,7 +27,7 @@ final class ShownCluster {
     private volatile ProvisionedCluster found;
     private volatile boolean isGone;
 
-    private List<NodeSpec> off = List.of();
+    private volatile List<NodeSpec> off = List.of();
     private Instant askedAt;
 
     /** @param prepare gets each connection to the cluster before it is used */
@@ -47,6 +47,11 @@ final class ShownCluster {
     /** As its provider has last found it. */
     ProvisionedCluster found() {
         return found;
+    }
+
+    /** The nodes whose machines were off at the last {@link #refresh}. */
+    List<NodeSpec> off() {
+        return off;
     }
 
     /** Once it is gone it stays so, even if another cluster gets its name. */

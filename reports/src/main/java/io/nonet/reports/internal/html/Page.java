@@ -7,6 +7,7 @@ import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.reports.model.RunReport;
+import io.nonet.reports.model.internal.Words;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -27,12 +28,18 @@ import org.jspecify.annotations.Nullable;
 public final class Page {
     private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(ContentType.Html);
     private static final int MAX_ROWS = 100;
+    private static final int MAX_GIST = 200;
 
     private Page() {}
 
     public static String ofRun(RunReport run) {
+        return ofRun(run, "");
+    }
+
+    /** With a link to the page of all runs, unless {@code index} is empty. */
+    public static String ofRun(RunReport run, String index) {
         Assets assets = Assets.of(true, Assets.CHART + "uPlot.iife.min.js", "timeline.js", "charts.js", "seen.js");
-        return render("run.jte", Map.of("run", run, "assets", assets));
+        return render("run.jte", Map.of("run", run, "assets", assets, "index", index));
     }
 
     public static String ofRuns(IndexView view) {
@@ -60,6 +67,15 @@ public final class Page {
     /** Says how many rows of a list of this size are missing. */
     public static String missingRows(int size) {
         return size > MAX_ROWS ? "and " + (size - MAX_ROWS) + " more in run.json beside this page" : "";
+    }
+
+    /** The beginning of a failure's text in one line, without the frames of a stack trace. */
+    public static String gist(String why) {
+        String line = why.lines()
+                .takeWhile(own -> !own.startsWith("\t"))
+                .map(String::strip)
+                .collect(Collectors.joining(" "));
+        return Words.shortened(line.strip(), MAX_GIST);
     }
 
     public static String icon(String verdict) {

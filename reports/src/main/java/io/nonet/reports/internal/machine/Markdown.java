@@ -81,7 +81,7 @@ public final class Markdown {
         if (!narrative.caveat().isEmpty()) {
             out.append(text(narrative.caveat()) + "\n\n");
         }
-        outcome(run.outcome(), out);
+        outcome(run, out);
         problems(run, out);
         for (String sentence : narrative.story()) {
             out.append("- " + text(sentence) + "\n");
@@ -99,12 +99,17 @@ public final class Markdown {
                 + code(run.started().command()) + "\n\n");
         table(
                 out,
-                "| at | command | result |\n|---:|---|---|\n",
+                "| time | at | command | result |\n|---|---:|---|---|\n",
                 run.commands().stream()
-                        .map(command -> row(Words.seconds(command.fromNanos()), text(command.line()), command.result()))
+                        .map(command -> row(
+                                Words.timeOfDay(run.started().startedAt(), command.fromNanos()),
+                                Words.seconds(command.fromNanos()),
+                                text(command.line()),
+                                command.result()))
                         .toList());
         for (Failure failure : run.failures()) {
-            out.append("**" + text(failure.what()) + "** (at " + Words.seconds(failure.nanos()) + ")\n\n");
+            out.append("**" + text(failure.what()) + "** (at " + Words.seconds(failure.nanos()) + ", "
+                    + Words.timeOfDay(run.started().startedAt(), failure.nanos()) + ")\n\n");
             if (!failure.why().isBlank()) {
                 out.append(block(failure.why().strip(), MAX_LINES));
             }
@@ -126,13 +131,14 @@ public final class Markdown {
     }
 
     /** Ends with the heading for the story. */
-    private static void outcome(ClusterOutcome outcome, StringBuilder out) {
+    private static void outcome(RunReport run, StringBuilder out) {
+        ClusterOutcome outcome = run.outcome();
         if (outcome.events().isEmpty() && outcome.gaps().isEmpty()) {
             return;
         }
         out.append("What the cluster did:\n\n");
         for (ClusterOutcome.Event event : outcome.events()) {
-            out.append("- " + text(event.text()) + "\n");
+            out.append("- " + text(Narrative.dated(run, event.fromNanos(), event.text())) + "\n");
             if (!event.lines().isEmpty()) {
                 out.append(block(String.join("\n", event.lines()), event.lines().size())
                         .stripTrailing()

@@ -171,7 +171,7 @@ public final class SummaryJson {
     }
 
     private static void add(ObjectNode json, FaultReport fault) {
-        json.put("id", fault.id()).put("kind", fault.kind());
+        json.put("id", fault.id()).put("kind", fault.kind()).put("name", fault.name());
         json.set("targets", MAPPER.valueToTree(fault.targets()));
         put(json, "injectedAtSeconds", fault, FaultStage.INJECTED);
         put(json, "provedAtSeconds", fault, FaultStage.PROVED);

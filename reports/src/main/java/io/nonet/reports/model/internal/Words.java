@@ -11,6 +11,9 @@ import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.internal.VisibleText;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -113,6 +116,13 @@ public final class Words {
     /** A time since the run began, such as {@code +12.345 s}, or {@code -1.500 s} if it was before. */
     public static String at(long nanos) {
         return (nanos < 0 ? "" : "+") + plainSeconds(nanos) + " s";
+    }
+
+    /** The time of day at this time since a run began, such as {@code 12:00:05 UTC}; on another day with the date before it. */
+    public static String timeOfDay(Instant begun, long nanos) {
+        Instant time = begun.plusNanos(nanos);
+        boolean isSameDay = time.truncatedTo(ChronoUnit.DAYS).equals(begun.truncatedTo(ChronoUnit.DAYS));
+        return String.format(Locale.ROOT, isSameDay ? "%tT UTC" : "%1$tF %1$tT UTC", time.atOffset(ZoneOffset.UTC));
     }
 
     /** A time in microseconds, such as {@code +12.345678 s}, as operations can be less than a millisecond apart. */

@@ -89,11 +89,20 @@
   const runningOn = node => {
     const all = state.allocations;
     if (node.role !== 'nomad-client' && !node.runs.includes('nomad-client')) { return ''; }
+    if (isOff(node.name)) { return '0 running'; }
     if (!all) { return 'allocations unknown'; }
     const count = all.running[node.name] || 0;
     if (isOld(all)) { return `${count} running ${ago(all)}`; }
     return count && !(node.nomad && good.includes(node.nomad.status)) ? `Nomad still lists ${count} as running` : `${count} running`;
   };
+  // Nomad lists an allocation as running for some time after its machine has gone, and without a leader the list is an old one.
+  const isOff = name => Boolean(state.status) && !state.status.silent.includes(name) && state.status.nodes.some(node => node.name === name && !node.up);
+  const statusOf = allocation => {
+    if (!['running', 'pending'].includes(allocation.status)) { return allocation.status; }
+    if (isOff(allocation.node)) { return 'down with its machine'; }
+    return isOld(state.allocations) ? `${UNKNOWN}, was ${allocation.status}` : allocation.status;
+  };
+  const running = () => Object.entries(state.allocations.running).reduce((sum, [node, count]) => sum + (isOff(node) ? 0 : count), 0);
   const card = node => {
     const isSilent = state.status.silent.includes(node.name);
     const head = make('div', '', 'agent', make('h3', node.name),
@@ -107,8 +116,8 @@
       button('Delay 300 ms', { action: 'slow-service', service }), button('Lose 30 %', { action: 'lossy-service', service }))),
     notes(`service:${service}`, what => what.service === service && !what.node, '', state.services.names.includes(service) ? '' : 'no instance'));
   const faultLine = fault => make('li', '', '', button('Heal', { action: 'heal', id: fault.id }), make('div', '', 'notes',
-    make('span', refusal(what => what.id === fault.id), 'refused'), make('strong', `${fault.id} ${fault.kind} `), make('span', `${fault.targets.join(', ')} `, 'targets'),
-    make('span', fault.proof ? `– ${fault.proof}` : '– not confirmed yet', fault.proof ? '' : 'missing')));
+    make('strong', `${fault.name} `), make('span', refusal(what => what.id === fault.id), 'refused'),
+    make('span', fault.proof ? `– ${fault.proof}` : '– not confirmed yet', fault.proof ? '' : 'missing'), make('span', `; since ${fault.since.slice(11, 19)} UTC`)));
 
   // Changes the page where it differs, so that the buttons stay, and keep the keyboard focus.
   const put = (holder, nodes) => {
@@ -127,8 +136,8 @@
     while (holder.childNodes.length > nodes.length) { holder.lastChild.remove(); }
   };
   const write = (id, text) => put(at(id), [document.createTextNode(text)]);
-  // Each thing keeps the place that it first got, and one that is gone leaves a gap. So no button takes the place of another.
-  const places = { nodes: [], faults: [], services: [] };
+  // Each card keeps the place that it first got, and one that is gone leaves a gap. So no button takes the place of another.
+  const places = { nodes: [], services: [] };
   const placed = (id, keys) => {
     places[id] = [...new Set([...places[id], ...keys])];
     return places[id];
@@ -137,7 +146,9 @@
   const leader = service => {
     const nodes = state.status.nodes;
     const servers = nodes.filter(node => node.runs.includes(`${service}-server`));
-    const isUnknown = servers.some(node => state.status.silent.includes(node.name));
+    // A server that is killed or paused cannot lead, but one that only this host cannot reach can.
+    const isHalted = node => (state.faults || []).some(fault => ['kill', 'stop', 'pause'].includes(fault.kind) && fault.targets.includes(`${node.name}/${service}`));
+    const isUnknown = servers.some(node => state.status.silent.includes(node.name) || ([UNKNOWN, 'no answer'].includes(node[service]?.status) && !isHalted(node)));
     return nodes.filter(node => node[service] && node[service].leader).map(node => node.name).join(', ') || (isUnknown ? UNKNOWN : 'none');
   };
   const members = () => {
@@ -161,18 +172,14 @@
     fact('consul-leader', status, () => leader('consul'));
     fact('nomad-leader', status, () => leader('nomad'));
     fact('members', status, members);
-    fact('running', state.allocations, () => Object.values(state.allocations.running).reduce((sum, count) => sum + count, 0));
+    fact('running', state.allocations, running);
     fact('active-faults', state.faults && { seenAt: state.now }, () => state.faults.length);
     write('seen-at', status ? status.seenAt.slice(11, 19) : '–');
   };
   const showFaults = () => {
     const faults = state.gone ? [] : state.faults || [];
     const hadFocus = at('faults').contains(document.activeElement);
-    if (faults.length === 0) { places.faults = []; }
-    const lines = placed('faults', faults.map(fault => fault.id)).map(id => {
-      const fault = faults.find(one => one.id === id);
-      return fault ? faultLine(fault) : make('li', `${id} is healed.`, 'targets');
-    });
+    const lines = faults.map(faultLine);
     put(at('faults'), lines.length || !state.faults || state.gone ? lines : [make('li', 'No active faults.', 'empty')]);
     if (hadFocus && document.activeElement === document.body) { at('faults').focus({ preventScroll: true }); }
     at('heal-all').disabled = !isLive() || !state.faults;
@@ -192,7 +199,7 @@
     put(at('caller'), [new Option('everybody', '*'), ...names.map(service => new Option(service, `service:${service}`))]);
     put(at('services'), services && !names.length ? [make('p', 'No job has a service.', 'empty')] : names.map(serviceCard));
     const rows = (allocations ? allocations.latest : [])
-      .map(each => make('tr', '', '', ...[each.job, each.group, each.id.slice(0, 8), each.node, each.desired, each.status].map(text => make('td', text))));
+      .map(each => make('tr', '', '', ...[each.job, each.group, each.id.slice(0, 8), each.node, each.desired, statusOf(each)].map(text => make('td', text))));
     const older = allocations ? allocations.count - rows.length : 0;
     put(at('allocations'), older ? [...rows, make('tr', '', '', make('td', `and ${older} older ones`, 'empty'))] : rows);
     section('nodes', status, '');
@@ -204,6 +211,7 @@
   const events = new EventSource(`/events?token=${encodeURIComponent(token)}`);
   events.onmessage = event => {
     state = { ...nothing, ...JSON.parse(event.data) };
+    if (silence) { rejected = []; }
     silence = '';
     heardAt = Date.now();
     show();

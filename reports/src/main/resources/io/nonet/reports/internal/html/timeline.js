@@ -148,7 +148,11 @@ const nonet = (() => {
   lanes.addEventListener('pointerup', drop);
   lanes.addEventListener('pointercancel', () => { drag = null; chosen.hidden = true; });
   lanes.addEventListener('pointerleave', () => { cursor.hidden = true; });
-  lanes.addEventListener('dblclick', event => { if (event.target.closest('.track')) { moves.all(); } });
+  // The lanes have captured the pointer, so they are the event's target.
+  lanes.addEventListener('dblclick', event => {
+    if (!document.elementFromPoint(event.clientX, event.clientY)?.closest('.track')) { return; }
+    if (to - from < whole) { moves.all(); } else { zoom(0.25, timeAt(event.clientX)); }
+  });
   lanes.addEventListener('wheel', event => {
     if (event.ctrlKey || event.altKey) {
       event.preventDefault();
@@ -159,7 +163,8 @@ const nonet = (() => {
   const tell = (node, x, y) => {
     const name = document.createElement('b');
     name.textContent = node.closest('.lane').querySelector('.name').textContent;
-    tip.replaceChildren(name, node.getAttribute('aria-label'));
+    const begun = new Date(Date.parse(document.body.dataset.begun) + 1000 * node.dataset.a).toISOString();
+    tip.replaceChildren(name, `${begun.slice(0, 10)} ${begun.slice(11, 19)} UTC, ${node.getAttribute('aria-label')}`);
     tip.hidden = false;
     const size = tip.getBoundingClientRect();
     tip.style.left = `${Math.max(4, Math.min(x + 12, innerWidth - size.width - 8))}px`;
@@ -189,20 +194,28 @@ const nonet = (() => {
     if (b < from || a > to) { show(a - (to - from) / 2, a + (to - from) / 2); }
     bar.focus();
   };
-  lanes.addEventListener('keydown', event => {
-    const bar = event.target.closest('.bar');
-    if (!bar) { return; }
+  const keysAt = bar => {
     const track = trackOf(bar);
     const reachable = tracks.filter(unfolded);
     const beside = by => reachable[reachable.indexOf(track) + by];
     const other = by => beside(by) && stop(beside(by));
-    const keys = {
-      ArrowRight: () => (event.shiftKey ? moves.right() : focus(bar.nextElementSibling)),
-      ArrowLeft: () => (event.shiftKey ? moves.left() : focus(bar.previousElementSibling)),
+    return {
+      ArrowRight: () => focus(bar.nextElementSibling), ArrowLeft: () => focus(bar.previousElementSibling),
       ArrowDown: () => focus(other(1)), ArrowUp: () => focus(other(-1)),
-      Home: () => focus(track.bars[0]), End: () => focus(track.bars[track.bars.length - 1]),
-      '+': moves.in, '-': moves.out, 0: moves.all, Escape: hush
+      Home: () => focus(track.bars[0]), End: () => focus(track.bars.at(-1))
     };
+  };
+  const enter = () => focus(tracks.filter(unfolded).map(stop).find(inSight));
+  // The keys work wherever the focus is, except in a field. With a modifier they are the browser's.
+  document.addEventListener('keydown', event => {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input')) { return; }
+    const bar = event.target.closest('#lanes .bar');
+    const keys = { '+': moves.in, '=': moves.in, '-': moves.out, 0: moves.all, Escape: hush };
+    // A table that is wider than the page needs its arrow keys.
+    if (event.target === document.body || (lanes.parentNode.contains(event.target) && !event.target.closest('.scroll'))) {
+      Object.assign(keys, bar ? keysAt(bar) : { ArrowRight: enter, ArrowLeft: enter },
+        event.shiftKey ? { ArrowRight: moves.right, ArrowLeft: moves.left } : {});
+    }
     if (keys[event.key]) {
       event.preventDefault();
       keys[event.key]();

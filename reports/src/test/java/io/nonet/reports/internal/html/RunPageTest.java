@@ -16,6 +16,7 @@ import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.State;
+import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.VisibleText;
@@ -160,10 +161,21 @@ class RunPageTest {
     }
 
     @Test
+    void whyAStepFailedComesBeforeTheStory() {
+        TestingRun run = new TestingRun()
+                .at(1, Step.finished("an earlier step", Duration.ofSeconds(1)))
+                .at(2, Step.failed("elect", Duration.ofSeconds(1), "consul-1 names none"))
+                .at(3, new RunFinished(Verdict.FAILED, "consul-1 names none"));
+        String page = page(run);
+
+        assertThat(page.indexOf("consul-1 names none")).isBetween(0, page.indexOf("an earlier step"));
+    }
+
+    @Test
     void countsAllFaultsEvenIfSomeAreLeftOut() {
         TestingRun run = new TestingRun();
         for (int number = 0; number < 302; number++) {
-            run.at(1, TestingRun.fault("f" + number, "kill", List.of("n"), FaultStage.INJECTED, Optional.empty()));
+            run.at(1, TestingRun.fault("f" + number, "kill", List.of("n"), FaultStage.HEALED, Optional.empty()));
         }
         assertThat(page(run))
                 .contains(

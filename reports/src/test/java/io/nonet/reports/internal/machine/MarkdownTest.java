@@ -35,7 +35,7 @@ class MarkdownTest {
                 .startsWith(
                         "## ❌ failed – partition: a leader is cut off\n\n**Check did not hold: nothing is lost.**\n")
                 .contains(
-                        "**check did not hold: nothing is lost** (at 1.0 s)",
+                        "**check did not hold: nothing is lost** (at 1.0 s, 12:00:01 UTC)",
                         "expected 3, but was 2",
                         "` ./nonet scenario run partition --seed 42 `")
                 .doesNotContain("clients saw");
@@ -57,7 +57,7 @@ class MarkdownTest {
                 TestingRun.fault("f1 kill", "kill", List.of("consul-0/consul"), FaultStage.INJECTED, Optional.empty());
         TestingRun run = new TestingRun().at(1, injected).at(2, new RunFinished(Verdict.PASSED, "every check held"));
 
-        assertThat(markdown(run)).contains("Nothing confirmed the effect of f1 kill.");
+        assertThat(markdown(run)).contains("Nothing confirmed the effect of f1 kill consul-0/consul.");
     }
 
     @Test
@@ -68,7 +68,7 @@ class MarkdownTest {
                 .at(5, TestingRun.fault("f1 kill", "kill", targets, FaultStage.HEALED, Optional.of(Fault.ENDED_EARLY)))
                 .at(6, new RunFinished(Verdict.PASSED, "every check held"));
 
-        assertThat(markdown(run)).contains("to at most 5", "The effect of f1 kill ended early");
+        assertThat(markdown(run)).contains("to at most 5", "The effect of f1 kill consul-0/consul ended early");
     }
 
     @Test

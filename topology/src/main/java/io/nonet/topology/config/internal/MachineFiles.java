@@ -52,6 +52,7 @@ public final class MachineFiles {
                 });
         List<MachineFile> files = new ArrayList<>(certificates(node, secrets));
         ofComponents.forEach((path, text) -> files.add(new MachineFile(path, text.content(), text.mode())));
+        files.add(Pulse.FILE);
         for (Agent agent : Agent.values()) {
             files.addAll(userFiles(agent, topology.configurationOf(agent, node)));
         }

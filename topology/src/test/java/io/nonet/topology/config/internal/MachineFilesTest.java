@@ -52,12 +52,13 @@ class MachineFilesTest {
                         "/etc/nonet/link/toxiproxy.json",
                         "/etc/nonet/link/rules.nft",
                         "/etc/service/link/run",
+                        "/etc/service/pulse/run",
                         "/etc/consul.d/consul.json");
     }
 
     @Test
     void nomadNodesGetANomadConfiguration() {
-        assertThat(byPath("nomad-server-0")).hasSize(10).containsKey("/etc/nomad.d/nomad.json");
+        assertThat(byPath("nomad-server-0")).hasSize(11).containsKey("/etc/nomad.d/nomad.json");
         assertThat(byPath("nomad-client-0")).containsKey("/etc/nomad.d/nomad.json");
     }
 
