@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.LeftOutSettings;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +64,7 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
         this.owner = owner;
     }
 
-    private record Running(TestRun run, PoolUse use, SeenTests tests) {}
+    private record Running(TestRun run, PoolUse use, SeenTests tests, LateChecks checks) {}
 
     /** A cluster of this topology, not started yet. It gets a unique name instead of the topology's. */
     public static NonetCluster of(Topology topology) {
@@ -105,6 +107,7 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
                 attached.isEmpty(),
                 false,
                 settings.keep().orElse(Keep.ON_FAILURE));
+        LeftOutSettings.requireNoneForNamedVersions(request.topology());
         PoolUse use = PoolUse.open(settings, attached);
         ClusterPool clusters = use.pool();
         RunRecord record = RunRecord.start(
@@ -117,33 +120,48 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
                 "# run the tests that use the NonetCluster of " + owner.getName(),
                 clock);
         TestRun run = new TestRun(record, request.keep());
-        Running started = new Running(run, use, SeenTests.open(run::explain));
-        started.run().reportAtExit(started.tests()::failures);
+        SeenTests tests = SeenTests.open(run::explain);
+        run.reportAtExit(tests::failures);
         try {
             record.timeline().addListener(new TestLog());
             settings.gradleWarning().ifPresent(new Story(record.timeline())::warn);
-            clusters.lend(request, started.run());
-            running = started;
+            clusters.lend(request, run);
+            TestGaps.describe(run.cluster().topology(), record.timeline());
+            running = new Running(
+                    run, use, tests, LateChecks.openForGaps(run.cluster().name()));
         } catch (RuntimeException | Error e) {
-            started.tests().close();
+            tests.close();
             try (use) {
-                started.run().finishTests(List.of(new TestFailure("the launch", owner, e)));
+                run.finishTests(List.of(new TestFailure("the launch", owner, e)));
             }
             throw e;
         }
     }
 
-    /** Removes the cluster if it has launched it; does nothing if it does not run. */
+    /**
+     * Removes the cluster if it has launched it; does nothing if it does not run. Then it throws if the tests have passed with a gap, such as
+     * a setting of the agents' files that their version lacks.
+     */
     @Override
     public void stop() {
         Running was = running;
         running = null;
         if (was != null) {
             was.tests().close();
-            try {
-                was.run().finishTests(was.tests().failures());
-            } finally {
-                was.use().close();
+            was.checks().close();
+            Optional<NotPassed> gap;
+            try (PoolUse _ = was.use()) {
+                List<TestFailure> failures = was.tests().failures();
+                gap = failures.stream().anyMatch(failure -> TestRun.isDefinite(failure.thrown()))
+                        ? Optional.empty()
+                        : TestGaps.of(
+                                was.run().cluster().topology(), was.checks().gaps());
+                was.run()
+                        .finishTests(gap.map(reason -> List.of(new TestFailure("the cluster", owner, reason)))
+                                .orElse(failures));
+            }
+            if (gap.isPresent()) {
+                throw gap.get();
             }
         }
     }

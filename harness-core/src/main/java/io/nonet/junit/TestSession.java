@@ -7,7 +7,6 @@ import io.nonet.cluster.internal.LateChecks;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Placed;
-import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.Repair;
@@ -31,6 +30,9 @@ final class TestSession implements AutoCloseable {
     private final ClusterQueue turns = new ClusterQueue();
 
     private volatile boolean hasStarted;
+    /** When it got its cluster, on its timeline. */
+    private volatile long start;
+
     private volatile Optional<LateChecks> lateChecks = Optional.empty();
 
     /** @param isObserved whether a {@link RunObserver} shows the progress and makes the reports */
@@ -54,25 +56,28 @@ final class TestSession implements AutoCloseable {
     void takeLateChecks() {
         LateChecks checks = LateChecks.open(run.cluster().name());
         lateChecks = Optional.of(checks);
-        if (AnnotationSupport.isAnnotated(context.getTestClass(), Scenario.class)) {
-            long start = run.timeline().nanos();
-            checks.add(() -> requireNoGap(Notes.since(run.timeline(), start)));
+        start = run.timeline().nanos();
+        if (!isObserved) {
+            TestGaps.describe(run.cluster().topology(), run.timeline());
         }
     }
 
-    private static void requireNoGap(List<Finding> notes) {
-        List<String> gaps = notes.stream()
-                .filter(note -> NoteType.of(note.id()).isGap())
-                .map(Finding::text)
-                .toList();
-        if (!gaps.isEmpty()) {
-            throw new NotPassed(Verdict.INCONCLUSIVE, String.join("\n", gaps));
-        }
+    /** A scenario is about the versions that it runs on, and its jobs are Nonet's own. So only its notes count. */
+    private void requireNoGap(LateChecks checks) {
+        List<Finding> gaps = AnnotationSupport.isAnnotated(context.getTestClass(), Scenario.class)
+                ? Notes.since(run.timeline(), start).stream()
+                        .filter(note -> NoteType.of(note.id()).isGap())
+                        .toList()
+                : checks.gaps();
+        TestGaps.of(run.cluster().topology(), gaps).ifPresent(reason -> {
+            throw reason;
+        });
     }
 
     void runLateChecks() {
         try {
             lateChecks.ifPresent(LateChecks::run);
+            lateChecks.ifPresent(this::requireNoGap);
         } catch (AssertionError failure) {
             run.explain(failure);
             throw failure;

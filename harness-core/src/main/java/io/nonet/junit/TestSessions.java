@@ -11,6 +11,7 @@ import io.nonet.junit.internal.Scenario;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.LeftOutSettings;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.util.EnumSet;
@@ -204,8 +205,13 @@ final class TestSessions {
         // The command nonet scenario run has applied its topology file and its options already.
         Topology given =
                 JunitStores.ofSession(context, Namespace.create(Topology.class)).get(test, Topology.class);
+        Topology topology = given;
+        if (topology == null) {
+            topology = settings.withVersions(test, request.topology(), chosen);
+            LeftOutSettings.requireNoneForNamedVersions(topology);
+        }
         return new ClusterRequest(
-                given == null ? settings.withVersions(test, request.topology(), chosen) : given,
+                topology,
                 request.fresh(),
                 request.moreServers(),
                 settings.keep().orElse(request.keep()),

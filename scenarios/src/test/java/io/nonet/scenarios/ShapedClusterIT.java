@@ -33,6 +33,7 @@ import io.nonet.topology.NodeGroup;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -58,6 +59,7 @@ class ShapedClusterIT {
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
             .topology(Topology.builder()
+                    .versions(Versions.DEFAULT)
                     .group(NodeGroup.named("core").runs(Role.CONSUL_SERVER, Role.NOMAD_SERVER))
                     .group(NodeGroup.named("east")
                             .runs(Role.NOMAD_CLIENT)

@@ -4,11 +4,17 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 
 /** Topologies that launch faster than nine nodes. */
 public final class SmallTopology {
-    public static final Topology WITH_TWO_CLIENTS =
-            Topology.builder().consulServers(1).nomadServers(1).nomadClients(2).build();
+    /** It names its versions, since its tests are about what those do. */
+    public static final Topology WITH_TWO_CLIENTS = Topology.builder()
+            .versions(Versions.DEFAULT)
+            .consulServers(1)
+            .nomadServers(1)
+            .nomadClients(2)
+            .build();
 
     /** Nomad loses a client within some seconds. */
     public static final ConfigurationFile QUICK_HEARTBEATS =

@@ -21,6 +21,7 @@ import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ class TrueWaitsIT {
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
             .topology(Topology.builder()
+                    .versions(Versions.DEFAULT)
                     .consulServers(1)
                     .nomadServers(3)
                     .nomadClients(2)

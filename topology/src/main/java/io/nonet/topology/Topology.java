@@ -2,6 +2,7 @@ package io.nonet.topology;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,7 @@ public final class Topology {
 
     /** Returns a copy of this topology with other versions; {@link #nodeVersions()} stay as they are. */
     public Topology withVersions(Versions other) {
-        return with(name(), other, nodeVersions());
+        return with(name(), nodes(), other, Set.of(Agent.values()), nodeVersions(), parts.earlierNodes());
     }
 
     /**
@@ -149,10 +150,12 @@ public final class Topology {
         List<NodeVersion> others = new ArrayList<>(nodeVersions());
         if (parts.length == 1) {
             others.removeIf(other -> other.agent() == agent);
-            return with(name(), versions().with(agent, version), others);
+            Set<Agent> named = EnumSet.of(agent);
+            named.addAll(this.parts.namedDefaults());
+            return with(name(), nodes(), versions().with(agent, version), named, others, this.parts.earlierNodes());
         }
         others.add(new NodeVersion(agent, parts[0], parts[1]));
-        return with(name(), versions(), others);
+        return with(name(), others);
     }
 
     /**
@@ -191,12 +194,12 @@ public final class Topology {
             entries.filter(entry -> !entry.version().equals(versions().of(agent)))
                     .forEach(shortened::add);
         }
-        return with(name(), versions(), shortened);
+        return with(name(), shortened);
     }
 
     /** Returns a copy of this topology under another name. */
     public Topology withName(String other) {
-        return with(other, versions(), nodeVersions());
+        return with(other, nodeVersions());
     }
 
     /**
@@ -210,20 +213,22 @@ public final class Topology {
                 name(),
                 others,
                 versions(),
+                parts.namedDefaults(),
                 nodeVersions().stream()
                         .filter(version -> version.isOfRole() || others.stream().anyMatch(version::appliesTo))
                         .toList(),
                 Stream.concat(parts.earlierNodes().stream(), Stream.of(nodes())).toList());
     }
 
-    private Topology with(String otherName, Versions other, List<NodeVersion> others) {
-        return with(otherName, nodes(), other, others, parts.earlierNodes());
+    private Topology with(String otherName, List<NodeVersion> others) {
+        return with(otherName, nodes(), versions(), parts.namedDefaults(), others, parts.earlierNodes());
     }
 
     private Topology with(
             String otherName,
             List<NodeSpec> otherNodes,
             Versions other,
+            Set<Agent> named,
             List<NodeVersion> others,
             List<List<NodeSpec>> earlier) {
         return new TopologyParts(
@@ -233,6 +238,7 @@ public final class Topology {
                         subnet(),
                         otherNodes,
                         other,
+                        named,
                         raftMultiplier(),
                         drivers(),
                         configuration(),

@@ -53,6 +53,7 @@ public final class TopologyBuilder {
     private String region = "global";
     private Optional<Subnet> subnet = Optional.empty();
     private Versions versions = Versions.DEFAULT;
+    private Set<Agent> namedDefaults = Set.of();
     private int raftMultiplier = 1;
     private Optional<AgentProfiles> like = Optional.empty();
     private Set<Driver> drivers = EnumSet.allOf(Driver.class);
@@ -93,6 +94,7 @@ public final class TopologyBuilder {
         region = topology.region();
         subnet = topology.subnet();
         versions = topology.versions();
+        namedDefaults = topology.parts.namedDefaults();
         raftMultiplier = topology.raftMultiplier();
         drivers = topology.drivers();
         like = TopologyParts.of(topology).like();
@@ -286,6 +288,7 @@ public final class TopologyBuilder {
     /** The versions of the agents on all nodes. */
     public TopologyBuilder versions(Versions value) {
         versions = requireNonNull(value, "versions");
+        namedDefaults = Set.of(Agent.values());
         nodeVersions.clear();
         versionChanges.clear();
         return this;
@@ -341,6 +344,7 @@ public final class TopologyBuilder {
                         subnet,
                         nodes(),
                         versions,
+                        namedDefaults,
                         raftMultiplier,
                         drivers,
                         files,

@@ -11,10 +11,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The checked values of a {@link Topology}, which describes most of them. For Nonet's own modules only.
  *
+ * @param namedDefaults the agents whose default version the user has asked for by its number; see {@link #namesVersion}
  * @param earlierNodes the nodes at the launch, and after each change but the last; empty unless {@link Topology#withNodes} made it
  * @param like present if {@link TopologyBuilder#like} has given the agents the user's behaviour
  */
@@ -25,6 +27,7 @@ public record TopologyParts(
         Optional<Subnet> subnet,
         List<NodeSpec> nodes,
         Versions versions,
+        Set<Agent> namedDefaults,
         int raftMultiplier,
         Set<Driver> drivers,
         List<ConfigurationFile> configuration,
@@ -59,6 +62,9 @@ public record TopologyParts(
         requireServers(nodes, !earlierNodes.isEmpty());
         requireUniqueNames(nodes);
         requireNonNull(versions, "versions");
+        namedDefaults = namedDefaults.stream()
+                .filter(agent -> versions.of(agent).equals(Versions.DEFAULT.of(agent)))
+                .collect(Collectors.toUnmodifiableSet());
         requireRaftMultiplier(raftMultiplier);
         TopologyRules.requireDrivers(drivers);
         // An ordered set, so that the same topology always gives the same files.
@@ -84,6 +90,13 @@ public record TopologyParts(
 
     public static TopologyParts of(Topology topology) {
         return topology.parts;
+    }
+
+    /** Whether the user has said which version of an agent they run. If not, the default version stands in for a current one. */
+    public boolean namesVersion(Agent agent) {
+        return namedDefaults.contains(agent)
+                || !versions.of(agent).equals(Versions.DEFAULT.of(agent))
+                || nodeVersions.stream().anyMatch(version -> version.agent() == agent);
     }
 
     public Topology toTopology() {

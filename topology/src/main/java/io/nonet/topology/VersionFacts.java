@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  */
 public final class VersionFacts {
     private static final String BESIDE_A_FAILURE = "`try` notes that where a job meets it";
-    private static final String FOR_SUCH_JOBS = "`try` and a dry run tell such a job";
+    private static final String FOR_SUCH_JOBS =
+            "`try` and a dry run tell such a job, which does not pass until you name a version";
 
     public static final VersionFact GRPC_TLS_PORT = change(
             CONSUL,
@@ -123,7 +124,7 @@ public final class VersionFacts {
             ">= 1.11",
             "does not replace the batch allocations that a drain stops, though before 2.0.4 a later evaluation may",
             "v1.11.0:nomad/drainer/drainer.go",
-            "`node-drain` does not expect that work to be done; `try` notes it on older versions");
+            "`node-drain` does not expect that work to be done; a test that rests on it does not pass until you name a version");
     public static final VersionFact SYSTEM_DEPLOYMENTS = change(
             NOMAD,
             ">= 1.11",
@@ -276,6 +277,13 @@ public final class VersionFacts {
             "2.0.5",
             "restarts or signals a task at each renewal of its Vault token",
             "v2.0.5:client/allocrunner/taskrunner/vault_hook.go",
+            "`try` and a dry run tell such a job");
+
+    public static final VersionFact NEEDS_MAIN_TASK = change(
+            NOMAD,
+            ">= 2.0.6",
+            "refuses a group whose tasks all have a lifecycle",
+            "v2.0.6:CHANGELOG.md",
             FOR_SUCH_JOBS);
 
     /** All rows, by agent and first version. */
@@ -422,10 +430,12 @@ public final class VersionFacts {
                     "places a sticky volume only on a dynamic host volume",
                     "v2.0.4:scheduler/feasible/feasible.go",
                     "refuses `sticky` on all versions, since it makes only static ones"),
-            RENEWAL_RESTARTS);
+            RENEWAL_RESTARTS,
+            NEEDS_MAIN_TASK);
 
     private static final String CONSUL_READ = "1.22.7";
-    private static final List<String> NOMAD_READ = List.of("1.7.7", "1.8.4", "1.9.7", "1.10.5", "1.11.3", "2.0.5");
+    private static final List<String> NOMAD_READ =
+            List.of("1.7.7", "1.8.4", "1.9.7", "1.10.5", "1.11.3", "2.0.7", "2.1.1");
 
     private VersionFacts() {}
 

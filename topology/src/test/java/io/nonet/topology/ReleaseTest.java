@@ -38,8 +38,8 @@ class ReleaseTest {
                 .containsExactly(
                         "Consul 1.15.4 was never tested with Nonet; tested versions: 1.13.9, 1.14.3. nonet selftest shows what works on it.",
                         "Nomad 1.9.2 can lose all server state when it starts.");
-        assertThat(Release.of(Agent.NOMAD, "2.0.5").warning().orElseThrow()).doesNotContain("knows nothing");
-        assertThat(Release.of(Agent.NOMAD, "2.1.0").warning().orElseThrow()).contains("after 2.0.5");
+        assertThat(Release.of(Agent.NOMAD, "2.1.1").warning().orElseThrow()).doesNotContain("knows nothing");
+        assertThat(Release.of(Agent.NOMAD, "2.2.0").warning().orElseThrow()).contains("after 2.1.1");
         assertThat(Release.of(Agent.NOMAD, "1.11.0").remark()).contains("one group", "deployment");
     }
 

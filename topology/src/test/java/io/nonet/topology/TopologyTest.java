@@ -224,6 +224,7 @@ class TopologyTest {
                         Optional.empty(),
                         nodes,
                         Versions.DEFAULT,
+                        Set.of(),
                         raftMultiplier,
                         drivers,
                         List.of(),

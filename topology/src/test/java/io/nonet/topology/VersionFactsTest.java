@@ -60,7 +60,8 @@ class VersionFactsTest {
             REFUSES_SYSBATCH_RESCHEDULE | 1.11.0              | 1.10.5
             REFUSES_TASK_NAMED_ALLOC  | 1.11.0              | 1.10.5
             READ_ONLY_LOGS            | 2.0.1               | 2.0.0
-            RENEWAL_RESTARTS          | 2.0.5               | 2.0.4
+            RENEWAL_RESTARTS          | 2.0.5               | 2.0.4 2.0.6
+            NEEDS_MAIN_TASK           | 2.0.6 2.1.1         | 2.0.5
             """)
     void holdsOnOneSideOfItsBoundary(String name, String with, String without) throws ReflectiveOperationException {
         VersionFact fact = (VersionFact) VersionFacts.class.getField(name).get(null);

@@ -11,7 +11,7 @@ import io.nonet.scenarios.workload.*;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-@NonetTest
+@NonetTest(nomad = "1.6.3")
 class ShopTest {
     static final JobFile SHOP = JobFile.read(Path.of("shop.nomad.hcl"));
 

@@ -415,6 +415,9 @@ public record ClusterDirectory(Path path) {
             Topology current = launched;
             for (Map.Entry<String, String> versions : byAgent.entrySet()) {
                 Agent agent = Agent.valueOf(versions.getKey().toUpperCase(Locale.ROOT));
+                if (versions.getValue().equals(launched.versionsOf(agent))) {
+                    continue;
+                }
                 for (String version : versions.getValue().split(", ", -1)) {
                     current = current.withVersion(agent, version);
                 }

@@ -1,10 +1,13 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.observe.Observation.JobTried.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Holds the checks that the JUnit extension runs at the end of each test on a cluster, such as that no task has crashed. A cluster has one
@@ -18,21 +21,47 @@ public final class LateChecks implements AutoCloseable {
     /** The checks of the class that has set the cluster up. */
     private final Optional<LateChecks> outer;
 
-    private LateChecks(String cluster) {
+    private final List<Supplier<List<Finding>>> gaps = new CopyOnWriteArrayList<>();
+    private final boolean runsChecks;
+
+    private LateChecks(String cluster, boolean runsChecks) {
         this.cluster = cluster;
+        this.runsChecks = runsChecks;
         this.outer = of(cluster);
     }
 
     /** Takes the cluster's checks from now on. */
     public static LateChecks open(String cluster) {
-        LateChecks opened = new LateChecks(cluster);
-        BY_CLUSTER.put(cluster, opened);
+        return register(new LateChecks(cluster, true));
+    }
+
+    /** Takes only the gaps, for a cluster whose tests Nonet does not see end one by one. */
+    public static LateChecks openForGaps(String cluster) {
+        return register(new LateChecks(cluster, false));
+    }
+
+    private static LateChecks register(LateChecks opened) {
+        BY_CLUSTER.put(opened.cluster, opened);
         return opened;
     }
 
     /** Empty if nobody would run a check. */
     public static Optional<LateChecks> of(String cluster) {
-        return Optional.ofNullable(BY_CLUSTER.get(cluster));
+        return Optional.ofNullable(BY_CLUSTER.get(cluster)).filter(found -> found.runsChecks);
+    }
+
+    /** Adds a search for what keeps the cluster's test from passing, although nothing has failed. Does nothing outside a test. */
+    public static void addGaps(String cluster, Supplier<List<Finding>> search) {
+        Optional.ofNullable(BY_CLUSTER.get(cluster)).ifPresent(found -> found.gaps.add(search));
+    }
+
+    /** Runs those searches, and the ones of the class's set-up. */
+    public List<Finding> gaps() {
+        return Stream.concat(
+                        outer.map(LateChecks::gaps).orElse(List.of()).stream(),
+                        gaps.stream().flatMap(search -> search.get().stream()))
+                .distinct()
+                .toList();
     }
 
     /** Adds one that fails by throwing. It runs after this test, and after each later one that finds the cluster as this one leaves it. */

@@ -29,12 +29,12 @@ public final class LaunchedTopology {
         run.attach(FILE, JSON.valueToTree(saved).toString());
     }
 
-    /** With its configuration files and the subnet that it got; empty if the run's folder has none that can be read. */
+    /** With its configuration files, and the subnet and the versions that it got; empty if the run's folder has none that can be read. */
     public static Optional<Topology> read(Path run) {
         try {
             Saved saved = JSON.readValue(run.resolve(FILE).toFile(), Saved.class);
             return TopologyText.read(saved.name(), saved.topology(), List.of())
-                    .map(topology -> topology.toBuilder()
+                    .map(topology -> topology.withVersions(topology.versions()).toBuilder()
                             .configuration(saved.configuration().toArray(ConfigurationFile[]::new))
                             .build());
         } catch (IOException e) {

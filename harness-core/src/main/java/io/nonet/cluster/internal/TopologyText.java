@@ -22,10 +22,13 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.AllowList;
+import io.nonet.topology.internal.ConsulAccess;
+import io.nonet.topology.internal.WithheldSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts topologies to and from the JSON text in which a running cluster's labels store them. */
@@ -45,6 +48,9 @@ public final class TopologyText {
                 .put("raft-multiplier", topology.raftMultiplier());
         label.set("drivers", JSON.valueToTree(topology.drivers()));
         label.set("node-versions", JSON.valueToTree(topology.nodeVersions()));
+        TopologyParts.of(topology).namedDefaults().stream()
+                .sorted()
+                .forEach(agent -> label.withArray("named-defaults").add(agent.name()));
         if (topology.acl()) {
             label.put("acl", true);
         }
@@ -78,6 +84,9 @@ public final class TopologyText {
     }
 
     private static void write(AgentProfiles like, ObjectNode json) {
+        like.lackingAccess().stream()
+                .sorted()
+                .forEach(access -> json.withArray("lacking-access").add(access.name()));
         ArrayNode profiles = json.put("folder", like.folder()).putArray("profiles");
         for (AgentProfiles.Profile profile : like.profiles()) {
             ArrayNode nodes = profiles.addObject()
@@ -99,7 +108,11 @@ public final class TopologyText {
                                         .toList(),
                                 profile.required("hcl").asText()))
                         .toList(),
-                List.of());
+                List.of(),
+                WithheldSettings.NOTHING,
+                valuesOf(json.path("lacking-access"))
+                        .map(name -> ConsulAccess.valueOf(name.asText()))
+                        .collect(Collectors.toSet()));
     }
 
     /** A node of one role is written as the first release wrote it, so that release can still use and remove such a cluster. */
@@ -177,6 +190,7 @@ public final class TopologyText {
                             new Versions(
                                     label.path("consul").asText(),
                                     label.path("nomad").asText()),
+                            Set.of(JSON.convertValue(label.withArray("named-defaults"), Agent[].class)),
                             label.path("raft-multiplier").asInt(),
                             Set.of(JSON.convertValue(label.withArray("drivers"), Driver[].class)),
                             List.of(),

@@ -15,8 +15,12 @@ public enum NoteType {
     PROVIDED(false),
     /** The agents did not find each other again until Nonet made them join. */
     NEEDED_HELP(true),
-    /** A job ran without a setting of its file. */
+    /** A job or an agent ran without a setting of its file. */
     SETTING_LEFT_OUT(true),
+    /** The outcome rests on behaviour that current versions have lost, and the user has named no version. */
+    VERSION_NOT_NAMED(true),
+    /** A job has used an access to Consul that the user's files do not give it. */
+    ACCESS_ADDED(true),
     /** A job's file is a template that was not rendered. */
     NOT_RENDERED(true),
     /** A service has given no good answer to any request. */

@@ -77,10 +77,10 @@ public record AdaptedJob(
                 && topology.nodes(Agent.NOMAD).stream()
                         .allMatch(node -> topology.versions(node).nomad().equals(Versions.DEFAULT.nomad()));
         AdaptedJob job = parse(file, parser, isDefault ? Rewrite.ALWAYS : Rewrite.NEVER);
-        List<String> caveats = new LaterChanges(job.spec, job.model)
-                .withSettingsOf(isDefault ? file.hcl() : "")
-                .caveats(fact -> isDefault || fact.holdsIn(topology));
-        job = job.with(file.needs(), job.spec, new Substitutes(false, List.of(), caveats));
+        LaterChanges later = new LaterChanges(job.spec, job.model).withSettingsOf(isDefault ? file.hcl() : "");
+        Substitutes ofVersion = new Substitutes(false, List.of(), later.caveatsOn(topology), later.gapsOn(topology));
+        Substitutes ofAccess = Substitutes.ofGaps(NoteType.ACCESS_ADDED, new AddedAccess(job, topology).gaps());
+        job = job.with(file.needs(), job.spec, ofVersion.and(ofAccess));
         UnaryOperator<AdaptedJob> keptInside = own -> EngineSubstitutes.of(own, topology);
         return TopologyParts.of(topology).like().isEmpty()
                 ? job.adapted(keptInside)

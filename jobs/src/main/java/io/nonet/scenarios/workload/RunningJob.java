@@ -11,6 +11,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.health.ClientView;
@@ -86,7 +87,7 @@ public final class RunningJob {
      * @throws JobFileException if the file is wrong, or the clients cannot run the job
      */
     public static RunningJob run(Cluster cluster, JobFile file) {
-        return run(cluster, PlannedJob.plan(cluster, file).spec());
+        return run(cluster, watched(cluster, file, PlannedJob.plan(cluster, file)));
     }
 
     /**
@@ -99,7 +100,7 @@ public final class RunningJob {
                 ClusterDirectory.of(cluster),
                 file.needs().consulKeys().keySet(),
                 file.needs().nomadVariables().keySet());
-        return run(cluster, PlannedJob.plan(cluster, job, List.of(), data).spec());
+        return run(cluster, watched(cluster, file, PlannedJob.plan(cluster, job, List.of(), data)));
     }
 
     /** Submits a job without planning it, or a new version of the job with this id. Returns before allocations are placed. */
@@ -137,7 +138,13 @@ public final class RunningJob {
             throw new JobFileException(
                     file.name() + ": a batch job has no deployment; use RunningJob.run and awaitCompletion");
         }
-        return run(cluster, planned.spec());
+        return run(cluster, watched(cluster, file, planned));
+    }
+
+    /** Returns what to submit, and lets the job's gaps keep the test from passing. */
+    private static JobSpec watched(Cluster cluster, JobFile file, PlannedJob planned) {
+        LateChecks.addGaps(cluster.name(), new JobGaps(cluster, file.hcl(), planned)::find);
+        return planned.spec();
     }
 
     /**
@@ -318,7 +325,7 @@ public final class RunningJob {
      * @throws IllegalArgumentException if Nomad has that version already
      */
     public RunningJob update(JobFile file) {
-        JobSpec next = PlannedJob.plan(cluster, file).spec();
+        JobSpec next = watched(cluster, file, PlannedJob.plan(cluster, file));
         if (!next.id().equals(id()) || !next.namespace().equals(spec.namespace())) {
             throw new JobFileException(file.name() + ": expected job " + id() + " in namespace " + spec.namespace()
                     + ", found " + next.id() + " in " + next.namespace() + "; use RunningJob.run for another job");
@@ -474,7 +481,9 @@ public final class RunningJob {
 
     /** All allocations that Nomad still knows, also those that have ended. */
     public List<Allocation> allocations() {
-        return nomad().jobs().history(id()).allocations();
+        List<Allocation> all = nomad().jobs().history(id()).allocations();
+        JobGaps.noteReconnections(cluster.timeline(), all);
+        return all;
     }
 
     /** The allocations that run and should run by Nomad's word, without those on a machine whose power a fault has cut. */

@@ -7,6 +7,7 @@ import io.nonet.cluster.internal.LateChecks;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,6 +24,7 @@ class WitnessIT {
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
             .topology(Topology.builder()
+                    .versions(Versions.DEFAULT)
                     .consulServers(1)
                     .nomadServers(3)
                     .nomadClients(3)

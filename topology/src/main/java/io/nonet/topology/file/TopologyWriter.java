@@ -94,8 +94,14 @@ final class TopologyWriter {
         flag(0, "connect", topology.connect());
         flag(0, "vault", topology.vault());
         flag(0, "client-disks", topology.clientDisks());
-        line(0, "versions", "");
-        for (Agent agent : Agent.values()) {
+        List<Agent> named = Stream.of(Agent.values())
+                .filter(TopologyParts.of(topology)::namesVersion)
+                .toList();
+        boolean namesVault = topology.vault() || !topology.vaultVersion().equals(usual.vaultVersion());
+        if (!named.isEmpty() || namesVault) {
+            line(0, "versions", "");
+        }
+        for (Agent agent : named) {
             Stream<String> others = topology.nodeVersions().stream()
                     .filter(other -> other.agent() == agent)
                     .map(NodeVersion::toString);
@@ -104,7 +110,7 @@ final class TopologyWriter {
                     agent.label(),
                     list(Stream.concat(Stream.of(topology.versions().of(agent)), others)));
         }
-        if (topology.vault() || !topology.vaultVersion().equals(usual.vaultVersion())) {
+        if (namesVault) {
             line(1, "vault", quoted(topology.vaultVersion()));
         }
         line(0, "groups", "");

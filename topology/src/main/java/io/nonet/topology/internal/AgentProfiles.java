@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -22,8 +23,14 @@ import java.util.stream.Stream;
  * @param folder as the user has named it
  * @param notes what became of each setting; none for a running cluster
  * @param withheld is not stored either
+ * @param lackingAccess the ways into Consul that the files do not give; none if the files are not known
  */
-public record AgentProfiles(String folder, List<Profile> profiles, List<Note> notes, WithheldSettings withheld) {
+public record AgentProfiles(
+        String folder,
+        List<Profile> profiles,
+        List<Note> notes,
+        WithheldSettings withheld,
+        Set<ConsulAccess> lackingAccess) {
     /**
      * The behaviour of one agent on one kind of machine.
      *
@@ -80,10 +87,15 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
     public AgentProfiles {
         profiles = List.copyOf(profiles);
         notes = List.copyOf(notes);
+        lackingAccess = Set.copyOf(lackingAccess);
     }
 
-    public AgentProfiles(String folder, List<Profile> profiles, List<Note> notes) {
-        this(folder, profiles, notes, WithheldSettings.NOTHING);
+    AgentProfiles(String folder, List<Profile> profiles, List<Note> notes, WithheldSettings withheld) {
+        this(folder, profiles, notes, withheld, ConsulAccess.lackingIn(profiles, withheld));
+    }
+
+    AgentProfiles(String folder, List<Profile> profiles, List<Note> notes) {
+        this(folder, profiles, notes, WithheldSettings.NOTHING, Set.of());
     }
 
     /** The honoured settings that an agent runs with. */
@@ -123,7 +135,8 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                                 one.agent(), one.nodes().stream().map(change).toList(), one.hcl()))
                         .toList(),
                 notes,
-                withheld);
+                withheld,
+                lackingAccess);
     }
 
     /**
@@ -229,7 +242,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 .map(profile -> profile.with(List.of(AgentSetting.of(
                         multiplierKey(profile.agent()), AgentSetting.Form.LITERAL, Integer.toString(multiplier)))))
                 .toList();
-        return new AgentProfiles(folder, changed, notes, withheld);
+        return new AgentProfiles(folder, changed, notes, withheld, lackingAccess);
     }
 
     /**

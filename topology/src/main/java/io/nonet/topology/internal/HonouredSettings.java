@@ -1,6 +1,7 @@
 package io.nonet.topology.internal;
 
 import io.nonet.topology.Agent;
+import io.nonet.topology.VersionRange;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
 import io.nonet.topology.internal.AgentSetting.Form;
@@ -124,7 +125,8 @@ final class HonouredSettings {
                             .takeWhile(name -> name.matches("[\\w.-]+") && !secrets.contains(name))
                             .toList())
                     .key();
-            note(Outcome.LEFT_OUT, setting, key, "unknown to Nonet");
+            remarks.notes.add(
+                    new Note(Outcome.LEFT_OUT, setting.place(), key, "unknown to Nonet", agent, new VersionRange("")));
             return Optional.empty();
         }
         Row row = found.get();

@@ -6,7 +6,6 @@ import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyException;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
@@ -58,6 +57,18 @@ public final class LikeSummary {
                                 ? note.key()
                                 : note.detail()));
         add(lines, "replaced: ", replaced.isEmpty() ? "" : replaced + "; Nonet uses its own settings for these");
+        return Stream.concat(lines.stream().map(MessageText::printable), differences(topology).stream())
+                .toList();
+    }
+
+    /** The last of those lines, which say what was left out, skipped or assumed. */
+    public static List<String> differences(Topology topology) {
+        if (TopologyParts.of(topology).like().isEmpty()) {
+            return List.of();
+        }
+        AgentProfiles profiles = TopologyParts.of(topology).like().get();
+        List<Note> notes = notes(topology);
+        List<String> lines = new ArrayList<>();
         add(
                 lines,
                 "left out: ",
@@ -117,34 +128,6 @@ public final class LikeSummary {
                     "warning: Nomad is stopped with SIGINT, as by the vendor's unit, so it leaves and drains only with leave_on_interrupt");
         }
         return lines.stream().map(MessageText::printable).toList();
-    }
-
-    /**
-     * Throws if a copied setting does not exist in the version that the user has chosen.
-     *
-     * @throws TopologyException if the files have a key that it lacks
-     */
-    public static void requireNoKeyOfOtherVersion(Topology topology, Agent agent) {
-        String version = topology.versions().of(agent);
-        List<String> places = TopologyParts.of(topology).like().stream()
-                .flatMap(like -> like.notes().stream())
-                .filter(note -> note.outcome() == Outcome.HONOURED
-                        && note.agent() == agent
-                        && !note.versions().contains(version))
-                .map(note -> note.place() + ": " + note.key() + " needs " + agent.title() + " "
-                        + note.versions().text())
-                .distinct()
-                .toList();
-        if (!places.isEmpty()) {
-            throw new TopologyException(
-                            TopologyParts.of(topology).like().orElseThrow().folder(),
-                            "keys of that version",
-                            places.get(0))
-                    .saying(
-                            agent.title() + " " + version
-                                    + " would not start with this. Choose the version that you run:",
-                            places);
-        }
     }
 
     /** Each file, and below it each setting with its line, what became of it, and the value or the reason. */

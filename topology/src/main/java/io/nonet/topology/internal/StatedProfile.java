@@ -87,6 +87,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
                         topology.subnet(),
                         nodes,
                         topology.versions(),
+                        TopologyParts.of(topology).namedDefaults(),
                         raftMultiplier,
                         topology.drivers(),
                         topology.configuration(),

@@ -22,7 +22,7 @@ public record WithheldSettings(
     /** Begins the value that a node has in place of masked metadata. */
     public static final String MASK = "replaced-by-nonet";
 
-    static final WithheldSettings NOTHING = new WithheldSettings(Map.of(), Map.of(), Map.of(), SourceFiles.NONE);
+    public static final WithheldSettings NOTHING = new WithheldSettings(Map.of(), Map.of(), Map.of(), SourceFiles.NONE);
 
     public WithheldSettings {
         values = Map.copyOf(values);

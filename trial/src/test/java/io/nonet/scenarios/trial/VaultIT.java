@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jobs on a cluster with a real Vault. */
-@NonetTest(vault = true)
+@NonetTest(vault = true, nomad = "1.6.3")
 @Tag("trial")
 class VaultIT {
     private static final String PASSWORD = "hunter2";

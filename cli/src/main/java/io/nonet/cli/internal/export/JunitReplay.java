@@ -150,7 +150,8 @@ final class JunitReplay {
             for (Agent agent : wanted.agents()) {
                 described = described.withVersion(agent, wanted.versions().of(agent));
             }
-            return TopologyFile.write(described).equals(TopologyFile.write(wanted));
+            return TopologyFile.write(described.withVersions(described.versions()))
+                    .equals(TopologyFile.write(wanted.withVersions(wanted.versions())));
         } catch (TopologyException e) {
             return false;
         }

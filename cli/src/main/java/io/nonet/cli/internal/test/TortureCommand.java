@@ -36,6 +36,7 @@ import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -343,12 +345,16 @@ public final class TortureCommand extends ClusterCommand {
                                 "run it: " + repeatCommand(cluster, List.of("--schedule", smaller.toString()))));
             }
             runner.handler.blockIfEnding();
-            Verdict verdict = outcome.verdict();
-            terminal.print((verdict == Verdict.PASSED ? "passed" : verdict.name()) + ": " + outcome.reason());
+            List<String> gaps =
+                    outcome.verdict() == Verdict.PASSED ? LeftOutSettings.gaps(cluster.topology()) : List.of();
+            Verdict verdict = gaps.isEmpty() ? outcome.verdict() : Verdict.INCONCLUSIVE;
+            String reason =
+                    Stream.concat(Stream.of(outcome.reason()), gaps.stream()).collect(Collectors.joining("\n"));
+            terminal.print((verdict == Verdict.PASSED ? "passed" : verdict.name()) + ": " + reason);
             terminal.print("seed: " + schedule.seed());
             terminal.print("repeat: " + record.command());
             terminal.print("run: " + record.folder().path());
-            record.finish(verdict, outcome.reason());
+            record.finish(verdict, reason);
             return ExitCode.of(verdict);
         }
     }

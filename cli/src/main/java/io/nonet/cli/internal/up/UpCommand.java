@@ -275,7 +275,7 @@ public final class UpCommand extends CliCommand {
     }
 
     private static String describe(Topology topology) {
-        return TopologyFile.write(topology.withName(Topology.nineNodes().name()))
+        return TopologyFile.write(topology.withName(Topology.nineNodes().name()).withVersions(topology.versions()))
                 + topology.configuration().stream().map(ConfigurationFile::text).toList();
     }
 

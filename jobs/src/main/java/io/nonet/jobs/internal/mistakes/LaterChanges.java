@@ -9,7 +9,9 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFact;
@@ -42,6 +44,9 @@ public final class LaterChanges {
                             || json.at(group.origin().pointer()).hasNonNull("ReschedulePolicy"))) {
                 meets(VersionFacts.REFUSES_SYSBATCH_RESCHEDULE, group.origin(), "group " + group.name());
             }
+            if (!group.tasks().isEmpty() && group.tasks().stream().noneMatch(TaskBlock::isMain)) {
+                meets(VersionFacts.NEEDS_MAIN_TASK, group.origin(), "group " + group.name());
+            }
             group.tasks().forEach(task -> inTask(task, json));
         }
     }
@@ -53,6 +58,10 @@ public final class LaterChanges {
         }
         if (!task.driver().equals("raw_exec") && task.texts().get().stream().anyMatch(OWN_LOG.asPredicate())) {
             meets(VersionFacts.READ_ONLY_LOGS, task.origin(), name);
+        }
+        if (task.driver().equals("docker")
+                && !task.settings().get().namespaceModes().isEmpty()) {
+            meets(VersionFacts.GUARDS_HOST_NAMESPACES, task.settings().get().origin(), name);
         }
         task.vault()
                 .filter(vault -> task.lasts()
@@ -79,7 +88,7 @@ public final class LaterChanges {
     /** Returns a copy with the old settings for a disconnect that its file has. The job itself may have got them by a translation. */
     public LaterChanges withSettingsOf(String hcl) {
         HclOutline.of(hcl).stream()
-                .filter(entry -> entry.name().matches("group\\.(max|stop_after)_client_disconnect"))
+                .filter(LaterChanges::isOldDisconnect)
                 .forEach(entry -> meets(
                         VersionFacts.IGNORES_OLD_DISCONNECT,
                         new Origin("", "", entry.line()),
@@ -87,9 +96,48 @@ public final class LaterChanges {
         return this;
     }
 
-    /** Returns the sentences for "Out of scope". */
-    public List<String> caveats(Predicate<VersionFact> mayHold) {
-        return words(mayHold, " on Nomad ").stream().map(Obstacle::text).toList();
+    static boolean isOldDisconnect(HclOutline.Entry entry) {
+        return entry.name().matches("group\\.(max|stop_after)_client_disconnect");
+    }
+
+    /**
+     * Returns what a job gets from the default version, without any fault, and would not get from a current one. Nothing if the user has
+     * named a version.
+     */
+    public List<Finding> gapsOn(Topology topology) {
+        return words(fact -> isGap(fact, topology), " may fail on Nomad ").stream()
+                .map(obstacle -> LostBehaviour.gap(obstacle.text()))
+                .toList();
+    }
+
+    /** Returns the sentences for "Out of scope": what holds for the cluster's version, or for a current one that it stands in for. */
+    public List<String> caveatsOn(Topology topology) {
+        return words(
+                        fact -> !isGap(fact, topology)
+                                && !fact.equals(VersionFacts.GUARDS_HOST_NAMESPACES)
+                                && (fact.holdsIn(topology) || isLost(fact, topology)),
+                        " on Nomad ")
+                .stream()
+                .map(Obstacle::text)
+                .toList();
+    }
+
+    private static boolean isLost(VersionFact fact, Topology topology) {
+        return !TopologyParts.of(topology).namesVersion(Agent.NOMAD)
+                && fact.holdsFor(VersionFacts.newestRead(Agent.NOMAD));
+    }
+
+    private static boolean isGap(VersionFact fact, Topology topology) {
+        // Only a test in which a client is out of reach rests on that.
+        return isLost(fact, topology)
+                && !fact.equals(VersionFacts.IGNORES_OLD_DISCONNECT)
+                && !(fact.equals(VersionFacts.GUARDS_HOST_NAMESPACES) && allowPrivileged(topology));
+    }
+
+    /** Such clients allow every mode of a namespace. */
+    private static boolean allowPrivileged(Topology topology) {
+        return topology.nomadClients(Driver.DOCKER).stream()
+                .allMatch(client -> client.client().privileged());
     }
 
     /** Returns the mistakes with which no client of this topology starts the job, although Nomad accepts it. */

@@ -22,6 +22,11 @@ public record Lookup(String service, boolean inNomad) {
                 .map(match -> new Lookup(match.group(1), false));
     }
 
+    /** Whether a text names a service in Consul's DNS outside its comments. */
+    public static boolean usesDns(String text) {
+        return BY_DNS.matcher(COMMENT_LINE.matcher(text).replaceAll("")).find();
+    }
+
     public boolean finds(ServiceBlock registered) {
         return registered.isInNomad() == inNomad && registered.mayBeNamed(service);
     }

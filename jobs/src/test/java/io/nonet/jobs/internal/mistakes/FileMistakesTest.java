@@ -152,13 +152,17 @@ class FileMistakesTest {
         "sprig_upper, 1.10.2, 0, 0",
         "executeTemplate, 1.9.4, 1, 1"
     })
-    void aRemovedFunctionIsACaveatUntilItsVersionIsChosen(String function, String nomad, int mistakes, int caveats) {
+    void aRemovedFunctionIsAGapUntilAVersionIsNamed(String function, String nomad, int mistakes, int gaps) {
         JobSpec job = TestingJob.job(
                 "{'Name':'g','Tasks':[{'Name':'t','Templates':[{'EmbeddedTmpl':'{{ " + function + " `a` }}'}]}]}");
 
         assertThat(FileMistakes.of(job, JobModel.of(job), Topology.nineNodes().withVersion(Agent.NOMAD, nomad)))
                 .hasSize(mistakes);
-        assertThat(new LaterChanges(job, JobModel.of(job)).caveats(any -> true)).hasSize(caveats);
+        assertThat(new LaterChanges(job, JobModel.of(job)).gapsOn(Topology.nineNodes()))
+                .hasSize(gaps);
+        assertThat(new LaterChanges(job, JobModel.of(job))
+                        .gapsOn(Topology.nineNodes().withVersion(Agent.NOMAD, "1.6.3")))
+                .isEmpty();
     }
 
     private static String task(String driver, String config) {

@@ -39,6 +39,7 @@ import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.internal.AllowList;
+import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -281,10 +282,7 @@ public final class TopologyChoice {
      */
     public Topology topology() {
         Topology topology = withAnyKeys();
-        // Its program judges the keys for any other version. For the default one it cannot know that it was chosen.
-        Stream.of(Agent.values())
-                .filter(agent -> chooses(agent) && topology.versions().of(agent).equals(Versions.DEFAULT.of(agent)))
-                .forEach(agent -> LikeSummary.requireNoKeyOfOtherVersion(topology, agent));
+        LeftOutSettings.requireNoneForNamedVersions(topology);
         return topology;
     }
 

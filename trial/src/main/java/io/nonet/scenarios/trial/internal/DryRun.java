@@ -9,6 +9,7 @@ import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.NoteType;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -17,6 +18,7 @@ import io.nonet.scenarios.workload.JobSource;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.rules.WithoutRound;
@@ -93,7 +95,11 @@ public record DryRun(
                         change.location(),
                         Optional.empty()))
                 .toList();
-        Substitutes substitutes = job.substitutesOn(cluster.topology());
+        List<Finding> ofAgents = LeftOutSettings.gaps(cluster.topology()).stream()
+                .map(NoteType.SETTING_LEFT_OUT::note)
+                .toList();
+        Substitutes substitutes =
+                job.substitutesOn(cluster.topology()).and(new Substitutes(false, List.of(), List.of(), ofAgents));
         return new DryRun(
                 file.name(),
                 Optional.of(GivenValues.hide(file, job.spec().id())),

@@ -375,8 +375,18 @@ public enum FindingType {
     SETTING_LEFT_OUT(
             Gravity.GAP,
             Accept.YES,
-            "The job ran without a setting of its file that may change where or how it runs, such as one of a newer Nomad.",
-            "Choose the version that knows the setting with `--nomad`, or give the variable in the text a value."),
+            "The job or an agent ran without a setting of its file that may change where or how the job runs, such as one of a newer Nomad.",
+            "Choose the version that knows the setting with `--nomad` or `--consul`, or take the other step that the text names."),
+    VERSION_NOT_NAMED(
+            Gravity.GAP,
+            Accept.YES,
+            "You have named no version of Nomad, and the verdict rests on something that the default version does and [current ones do not](generated/version-differences.md).",
+            "Name the version that you run, with `--nomad` or in `nonet.yaml`. If that is the default version, name it all the same."),
+    ACCESS_ADDED(
+            Gravity.GAP,
+            Accept.YES,
+            "Your Consul denies by default, and the job has used an access that Nonet's own tokens give and your agents' files do not.",
+            "Add the setting that the text names to your agents' files. If your agents get that token in another way, name it in a further file; any value will do."),
     NOT_RENDERED(
             Gravity.GAP,
             Accept.YES,

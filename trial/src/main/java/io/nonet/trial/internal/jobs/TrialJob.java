@@ -11,6 +11,7 @@ import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.Uptime;
+import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
@@ -24,8 +25,10 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.scenarios.workload.internal.JobTimes;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.round.ClientTimes;
 import io.nonet.trial.internal.round.Group;
@@ -90,6 +93,9 @@ public final class TrialJob {
                         Placement.scheduler(cluster.topology())))
                 .filter(group -> group.count() > 0)
                 .map(group -> group.on(times(cluster, timers, group)))
+                .map(group -> TopologyParts.of(cluster.topology()).namesVersion(Agent.NOMAD)
+                        ? group
+                        : group.onAssumedVersion(LostBehaviour.of(file.hcl(), model, group.block())))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  * @param count the number of its instances in this cluster
  * @param jobUpdate the job's own block {@code update}
  * @param nomad the version of Nomad that schedules it
+ * @param isVersionAssumed whether the user has named none, so that this version stands in for a current one
+ * @param mayMeet what this version may then do for it, unlike a current one
  */
 public record Group(
         String job,
@@ -44,7 +47,9 @@ public record Group(
         int count,
         String nomad,
         boolean isBatch,
-        ClientTimes clients) {
+        ClientTimes clients,
+        boolean isVersionAssumed,
+        List<LostBehaviour> mayMeet) {
 
     /** How long a caller goes on using an instance that has left the catalog. */
     public static final Duration CALLERS_LAG = Duration.ofSeconds(1);
@@ -62,11 +67,21 @@ public record Group(
     public Group {
         // Rounds of earlier releases lack it.
         clients = requireNonNullElse(clients, ClientTimes.DEFAULT);
+        mayMeet = List.copyOf(mayMeet);
     }
 
     public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
         return new Group(
-                job.id(), job.isEverywhere(), job.update(), block, count, nomad, job.isBatch(), ClientTimes.DEFAULT);
+                job.id(),
+                job.isEverywhere(),
+                job.update(),
+                block,
+                count,
+                nomad,
+                job.isBatch(),
+                ClientTimes.DEFAULT,
+                false,
+                List.of());
     }
 
     /** Returns the groups that these jobs would have in a cluster, before Nomad has planned them. */
@@ -87,12 +102,22 @@ public record Group(
 
     /** Returns this group as it is in a job that Nomad has launched from its own. */
     public Group in(String launch) {
-        return new Group(launch, isSystem, jobUpdate, block, count, nomad, isBatch, clients);
+        return new Group(launch, isSystem, jobUpdate, block, count, nomad, isBatch, clients, isVersionAssumed, mayMeet);
     }
 
     /** Returns this group on clients with these settings. */
     public Group on(ClientTimes times) {
-        return new Group(job, isSystem, jobUpdate, block, count, nomad, isBatch, times);
+        return new Group(job, isSystem, jobUpdate, block, count, nomad, isBatch, times, isVersionAssumed, mayMeet);
+    }
+
+    /** Returns this group for a user who has named no version. */
+    public Group onAssumedVersion(List<LostBehaviour> lost) {
+        return new Group(job, isSystem, jobUpdate, block, count, nomad, isBatch, clients, true, lost);
+    }
+
+    /** Whether advice should use the block {@code disconnect}. Nonet translates it for the default version, unless that was named. */
+    public boolean takesDisconnectBlock() {
+        return isVersionAssumed || VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad);
     }
 
     public String name() {
@@ -361,7 +386,7 @@ public record Group(
 
     /** What to do so that an instance that has lost its servers stops before its replacement starts. */
     public String howToStopAfterDisconnect() {
-        boolean hasBlock = VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad);
+        boolean hasBlock = takesDisconnectBlock();
         String setting = hasBlock ? "stop_on_client_after" : "stop_after_client_disconnect";
         if (!stopsAfterDisconnect().isZero()) {
             return "let each take a lock: " + setting + " did not stop the old one in time.";

@@ -163,7 +163,7 @@ public final class Rules {
                     when((group, report) -> !group.job.isBatch(), ADVICE),
                     each(Downtime::of, all(new DowntimeParts(), new LongTimers())))),
             when((job, report) -> !report.isExplained(), eachGroup(all(new OnlyInstance(), new LastEvent()))),
-            eachGroup(all(new Pinned(), new OtherVersion())),
+            eachGroup(all(new Pinned(), new OtherVersion(), unlessFailed(new VersionNotNamed()))),
             new OldFile(),
             new MadeUpValue(),
             ifFailed(new ImagePull()),

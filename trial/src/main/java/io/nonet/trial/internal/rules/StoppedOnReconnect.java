@@ -3,7 +3,6 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.trial.internal.finding.FindingType.STOPPED_ON_RECONNECT;
 import static io.nonet.trial.internal.round.DisturbanceEffect.DISCONNECTS_CLIENTS;
 
-import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
@@ -25,7 +24,7 @@ final class StoppedOnReconnect implements Rule<GroupFacts> {
                 "Nomad marked the allocations of " + group
                         + " as lost, and stopped them when their clients reconnected, before any replacement was healthy.");
         String why = "Let instances keep running when their client reconnects within this time.";
-        if (VersionFacts.DISCONNECT_BLOCK.holdsFor(group.nomad())) {
+        if (group.takesDisconnectBlock()) {
             report.advise(group, AdviceKind.DISCONNECT, why, ServiceAdvice.block("disconnect", "lost_after = \"1h\""));
         } else {
             report.advise(

@@ -14,6 +14,7 @@ import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.AppArmorProfiles;
@@ -105,6 +106,8 @@ final class ClusterTrial {
                     .toList());
             List<AdaptedJob> read = withoutLuck.apply(running(parsed));
             request.requireCachesIn(read);
+            LeftOutSettings.gaps(cluster.topology())
+                    .forEach(gap -> Notes.add(cluster.timeline(), NoteType.SETTING_LEFT_OUT, gap));
             request.change()
                     .flatMap(change ->
                             change.agents().filesOn(cluster.topology()).get(0).missingTokens())

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.round;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Substitutes;
@@ -31,6 +32,7 @@ public final class ExampleRound {
     private final List<JobObservation> observations = new ArrayList<>();
     private final List<BadRelease> releases = new ArrayList<>();
     private final List<Group> others = new ArrayList<>();
+    private List<LostBehaviour> mayMeet = List.of();
     private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
     private String type = "service";
     private int count = 2;
@@ -96,6 +98,11 @@ public final class ExampleRound {
 
     public ExampleRound with(Flag flag, boolean isSet) {
         return isSet ? with(flag) : this;
+    }
+
+    public ExampleRound mayMeet(LostBehaviour... lost) {
+        mayMeet = List.of(lost);
+        return this;
     }
 
     public ExampleRound saw(JobObservation observation) {
@@ -203,6 +210,7 @@ public final class ExampleRound {
 
     public RoundRecord record() {
         Group group = TestingGroups.ofType(type, count, "'Count':" + count + "," + fields);
+        group = mayMeet.isEmpty() ? group : group.onAssumedVersion(mayMeet);
         JobRecord job = new JobRecord(
                 group.job(),
                 "shop.nomad",

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
+import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
@@ -47,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +102,8 @@ class RulesTest {
         EXAMPLES.put(
                 NeedsConsul.class,
                 on -> outage().saw(new WithoutConsul(0, SECOND.toNanos())).failing(on ? 0 : 2, 3));
+        EXAMPLES.put(
+                VersionNotNamed.class, on -> (on ? drain() : crash()).mayMeet(LostBehaviour.DRAINED_WORK_IS_REDONE));
         EXAMPLES.put(NoToken.class, on -> drain().saw(on ? new Sealed(true, false) : new JobObservation.Missed("why")));
         EXAMPLES.put(
                 Hang.class,
@@ -491,6 +496,25 @@ class RulesTest {
                 .verdict();
 
         assertThat(result.findings()).map(Finding::id).containsExactly("restarts", "given-up", "not-restarted");
+    }
+
+    @Test
+    void onlyTheRoundThatRestsOnLostBehaviourHasAGap() {
+        LostBehaviour[] all = LostBehaviour.values();
+        Function<ExampleRound, Long> gaps = round -> round.verdict().findings().stream()
+                .filter(FindingType.VERSION_NOT_NAMED::matches)
+                .count();
+        Supplier<ExampleRound> cutOff = () -> new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.DISCONNECTS_CLIENTS);
+        Function<String, ExampleRound> without =
+                system -> outage().group(template("service", "noop")).saw(new Retries(system, List.of(), false));
+
+        assertThat(gaps.apply(crash().mayMeet(all))).isZero();
+        assertThat(gaps.apply(cutOff.get().mayMeet(all))).isOne();
+        assertThat(gaps.apply(cutOff.get())).isZero();
+        assertThat(gaps.apply(drain().mayMeet(LostBehaviour.OLD_DISCONNECT_SETTINGS_WORK)))
+                .isZero();
+        assertThat(gaps.apply(without.apply("Consul").mayMeet(all))).isOne();
+        assertThat(gaps.apply(without.apply("Vault").mayMeet(all))).isZero();
     }
 
     private static Report check(Class<?> rule, boolean fires) {

@@ -1,0 +1,89 @@
+package io.nonet.scenarios.workload;
+
+import io.nonet.client.ClientException;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.mistakes.LostBehaviour;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.NoteType;
+import io.nonet.topology.Agent;
+import io.nonet.topology.TopologyParts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Finds, at the end of a user's test, what Nonet has dropped from one of its jobs or has added to it. A trial has its own rules for that.
+ *
+ * @param text the job's file
+ */
+record JobGaps(Cluster cluster, String text, PlannedJob job) {
+    /** Records that the test has looked at an allocation after its client came back. One that ends before does not rest on that. */
+    static void noteReconnections(Timeline timeline, List<Allocation> seen) {
+        seen.stream()
+                .filter(one -> one.taskStates().values().stream()
+                        .flatMap(task -> task.events().stream())
+                        .anyMatch(event -> event.type().equals("Reconnected")))
+                .map(one -> reconnection(one.jobId(), one.taskGroup()))
+                .distinct()
+                .filter(step -> !has(timeline, step))
+                .forEach(timeline::record);
+    }
+
+    private static Step reconnection(String job, String group) {
+        return Step.finished("an allocation of " + job + "." + group + " has reconnected", Duration.ZERO);
+    }
+
+    private static boolean has(Timeline timeline, Step step) {
+        return timeline.snapshot().values(Step.class).contains(step);
+    }
+
+    List<Finding> find() {
+        List<Finding> gaps = new ArrayList<>(job.substitutes().gaps());
+        // That is a guess from the text, and a test cannot accept a finding.
+        gaps.removeIf(gap -> gap.id().equals(NoteType.NOT_RENDERED.id()));
+        if (TopologyParts.of(cluster.topology()).namesVersion(Agent.NOMAD)) {
+            return gaps;
+        }
+        for (GroupBlock group : job.model().groups()) {
+            LostBehaviour.of(text, job.model(), group).stream()
+                    .filter(lost -> wasMet(lost, group))
+                    .forEach(lost -> gaps.add(lost.gap(job.spec().id(), group.name())));
+        }
+        return gaps;
+    }
+
+    private boolean wasMet(LostBehaviour lost, GroupBlock group) {
+        return switch (lost) {
+            case DRAINED_WORK_IS_REDONE ->
+                mayHave(group, one -> one.desiredDescription().contains("migrated"));
+            case OLD_DISCONNECT_SETTINGS_WORK ->
+                group.disconnect().older().stopAfter().isZero()
+                        ? has(cluster.timeline(), reconnection(job.spec().id(), group.name()))
+                        : mayHave(
+                                group,
+                                one -> one.clientStatus().equals("lost")
+                                        || one.desiredDescription().contains("lost"));
+            // The allocations do not show these.
+            case VAULT_LOGIN_IS_RETRIED, SILENT_TEMPLATES_NEVER_FAIL, STAGGER_PACES_SYSTEM_UPDATE -> false;
+        };
+    }
+
+    /** Whether such an allocation exists, or Nomad does not tell. The launches of a periodic or parameterized job count, too. */
+    private boolean mayHave(GroupBlock group, Predicate<Allocation> which) {
+        String id = job.spec().id();
+        try {
+            return cluster.nomad().inNamespace(job.spec().namespace()).allocations().list().stream()
+                    .filter(one -> one.jobId().equals(id) || one.jobId().startsWith(id + "/"))
+                    .filter(one -> one.taskGroup().equals(group.name()))
+                    .anyMatch(which);
+        } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
+            return true;
+        }
+    }
+}
