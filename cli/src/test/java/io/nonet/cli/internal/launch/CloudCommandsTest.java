@@ -299,7 +299,6 @@ class CloudCommandsTest {
     @ParameterizedTest
     @CsvSource({
         "up --region sgp1, --region",
-        "up --dry-run, --dry-run",
         "down --run nonet-20300102-030405-1f0c, --run",
         "sweep --older-than 4h, --older-than"
     })

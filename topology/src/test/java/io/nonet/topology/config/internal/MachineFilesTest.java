@@ -72,7 +72,10 @@ class MachineFilesTest {
                         || file.path().equals("/etc/nomad.d/nomad.json");
                 assertThat(file.mode())
                         .as(file.path())
-                        .isEqualTo(holdsKey ? 0600 : file.path().startsWith("/etc/service/") ? 0755 : 0644);
+                        .isEqualTo(
+                                holdsKey
+                                        ? 0600
+                                        : file.path().matches("/(etc/service|usr/local/sbin)/.*") ? 0755 : 0644);
             }
         }
     }
