@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,16 +46,25 @@ public final class GroupClaim {
     }
 
     public long megahertz() {
-        return total(ResourcesBlock::megahertz, USUAL_MHZ);
+        return total(any -> true, ResourcesBlock::megahertz, USUAL_MHZ);
+    }
+
+    /** Without the tasks that end early. Nomad counts those only where they ask for more than the others. */
+    public long leastMegahertz() {
+        return total(TaskBlock::lasts, ResourcesBlock::megahertz, USUAL_MHZ);
     }
 
     public long megabytes() {
-        return total(ResourcesBlock::megabytes, USUAL_MB);
+        return total(any -> true, ResourcesBlock::megabytes, USUAL_MB);
     }
 
-    private long total(Function<ResourcesBlock, Optional<Integer>> resource, int usual) {
+    public long leastMegabytes() {
+        return total(TaskBlock::lasts, ResourcesBlock::megabytes, USUAL_MB);
+    }
+
+    private long total(Predicate<TaskBlock> counts, Function<ResourcesBlock, Optional<Integer>> resource, int usual) {
         return Stream.concat(
-                        group.tasks().stream().map(TaskBlock::resources),
+                        group.tasks().stream().filter(counts).map(TaskBlock::resources),
                         group.proxies().stream().map(ProxyBlock::resources))
                 .mapToLong(resources -> resource.apply(resources).orElse(usual))
                 .sum();

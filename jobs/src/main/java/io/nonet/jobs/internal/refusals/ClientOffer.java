@@ -10,20 +10,27 @@ import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.placement.GroupClaim;
 import io.nonet.topology.Agent;
+import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
+import io.nonet.topology.internal.AgentSetting;
 import io.nonet.topology.internal.AgentSettings;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.WithheldSettings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,14 +45,28 @@ public final class ClientOffer {
 
     private static final Pattern PORT_RANGE = Pattern.compile("(\\d{1,5})(?:\\s*-\\s*(\\d{1,5}))?");
 
+    /** {@code DefaultMinDynamicPort} and {@code DefaultMaxDynamicPort} of Nomad. */
+    private static final long FIRST_DYNAMIC_PORT = 20_000;
+
+    private static final long LAST_DYNAMIC_PORT = 32_000;
+
+    private static final Resource MEMORY = new Resource("MB", "client.memory_total_mb", "client.reserved.memory", ClientSettings::memory);
+    private static final Resource CPU = new Resource("MHz", "client.cpu_total_compute", "client.reserved.cpu", ClientSettings::cpu);
+
+    /** A resource of a client, and its keys. */
+    private record Resource(String unit, String total, String reserved, Function<ClientSettings, OptionalInt> size) {}
+
     private final Topology topology;
     private final NodeSpec client;
     private final AgentSettings settings;
+    /** Without what Nonet adds, such as the ports that it reserves for itself. */
+    private final AgentSettings stated;
 
     ClientOffer(Topology topology, NodeSpec client) {
         this.topology = topology;
         this.client = client;
         this.settings = EffectiveSettings.of(topology, client, Agent.NOMAD);
+        this.stated = EffectiveSettings.fromUser(topology, client, Agent.NOMAD);
     }
 
     /** Whether agents' files decide a property. Others, such as the host's name, belong to the machine. */
@@ -90,7 +111,9 @@ public final class ClientOffer {
                 add.accept(volume.origin(), against(group, volume));
             }
         }
-        new GroupClaim(job, group).ports().forEach(port -> add.accept(port.origin(), against(port)));
+        GroupClaim claim = new GroupClaim(job, group);
+        claim.ports().forEach(port -> add.accept(port.origin(), against(port)));
+        add.accept(group.origin(), whyNoMoreThan(0, claim).map(("group " + group.name() + " asks for ")::concat));
         return found;
     }
 
@@ -183,14 +206,85 @@ public final class ClientOffer {
             return Optional.of("port " + port.label() + " is on the host network " + port.hostNetwork()
                     + ", and they have no " + network);
         }
-        // Without the ports that Nonet reserves for itself.
-        AgentSettings own = EffectiveSettings.fromUser(topology, client, Agent.NOMAD);
-        return Stream.of("client.reserved.reserved_ports", network + ".reserved_ports")
-                .filter(key ->
-                        port.isStatic() && isAmong(port.number(), own.text(key).orElse("")))
-                .findFirst()
+        if (!port.isStatic()) {
+            return whyNoDynamicPort().map(words -> "port " + port.label() + " is dynamic, and " + words);
+        }
+        return reservations().stream()
+                .filter(key -> isAmong(port.number(), stated.text(key).orElse("")))
+                .min(Comparator.comparing(key -> isOfOtherNetwork(key, network)))
                 .map(key -> "port " + port.label() + " has the static number " + port.number() + ", which is in their "
-                        + key);
+                        + key
+                        + (isOfOtherNetwork(key, network)
+                                ? ". Nomad reserves it on each address in that network, and here all networks of a client share one address"
+                                : ""));
+    }
+
+    /** The keys that reserve ports. Nomad keeps one list for each address, whichever networks it is in. */
+    private List<String> reservations() {
+        return stated.all().stream()
+                .map(AgentSetting::key)
+                .filter(key -> key.matches("client\\.(reserved|host_network\\..+)\\.reserved_ports"))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isOfOtherNetwork(String key, String network) {
+        return key.startsWith("client.host_network.") && !key.equalsIgnoreCase(network + ".reserved_ports");
+    }
+
+    private Optional<String> whyNoDynamicPort() {
+        long first = number("client.min_dynamic_port").orElse(FIRST_DYNAMIC_PORT);
+        long last = number("client.max_dynamic_port").orElse(LAST_DYNAMIC_PORT);
+        List<String> keys = reservations();
+        String reserved = keys.stream().flatMap(key -> stated.text(key).stream()).collect(Collectors.joining(","));
+        if (keys.isEmpty() || LongStream.rangeClosed(first, last).anyMatch(port -> !isAmong((int) port, reserved))) {
+            return Optional.empty();
+        }
+        return Optional.of("all ports from " + first + " to " + last + " are in their " + String.join(" or ", keys));
+    }
+
+    /** How many instances of a group the stated memory and CPU have room for. */
+    long room(GroupClaim claim) {
+        return Math.min(room(MEMORY, claim.leastMegabytes()), room(CPU, claim.leastMegahertz()));
+    }
+
+    private long room(Resource resource, long asked) {
+        return offered(resource).map(free -> free / Math.max(1, asked)).orElse((long) Integer.MAX_VALUE);
+    }
+
+    /** Empty if the files leave the size of the machine open. Nonet may then have chosen one for the jobs. */
+    private Optional<Long> offered(Resource resource) {
+        OptionalInt total = resource.size().apply(client.client());
+        boolean isStated = TopologyParts.of(topology).like().orElseThrow().profiles().stream()
+                .flatMap(kind -> kind.nodes().stream())
+                .anyMatch(node -> resource.size().apply(node.client()).equals(total));
+        return total.isPresent() && isStated
+                ? Optional.of(Math.max(0, total.getAsInt() - number(resource.reserved()).orElse(0L)))
+                : Optional.empty();
+    }
+
+    /** Why a client has room for no more than this many instances of a group. */
+    Optional<String> whyNoMoreThan(long instances, GroupClaim claim) {
+        return whyNoMoreThan(instances, MEMORY, claim.leastMegabytes())
+                .or(() -> whyNoMoreThan(instances, CPU, claim.leastMegahertz()));
+    }
+
+    private Optional<String> whyNoMoreThan(long instances, Resource resource, long asked) {
+        if (room(resource, asked) > instances) {
+            return Optional.empty();
+        }
+        return Optional.of("%d %s, and their %s%s leaves %d"
+                .formatted(
+                        asked,
+                        resource.unit(),
+                        resource.total(),
+                        number(resource.reserved()).isPresent() ? " without " + resource.reserved() : "",
+                        offered(resource).orElseThrow()));
+    }
+
+    /** Empty unless the user's files have a number above 0. */
+    private Optional<Long> number(String key) {
+        return stated.text(key).filter(text -> text.matches("[1-9]\\d{0,8}")).map(Long::valueOf);
     }
 
     private static boolean isAmong(int port, String ranges) {

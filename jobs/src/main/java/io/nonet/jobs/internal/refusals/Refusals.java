@@ -9,16 +9,19 @@ import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.placement.GroupClaim;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.DerivedCluster;
 import io.nonet.topology.internal.EffectiveSettings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,8 +32,9 @@ import java.util.stream.Collectors;
  * <p>These settings of the agents decide:
  *
  * <ul>
- *   <li>for placement: {@code datacenter}, {@code region}, {@code server.job_max_priority}, and {@code node_pool}, {@code node_class},
- *       {@code meta}, {@code host_volume}, {@code host_network} and {@code reserved.reserved_ports} in {@code client};
+ *   <li>for placement: {@code datacenter}, {@code region}, {@code server.job_max_priority}, {@code server.enabled_schedulers}, and
+ *       {@code node_pool}, {@code node_class}, {@code meta}, {@code host_volume}, {@code host_network}, {@code reserved}, the dynamic ports,
+ *       {@code memory_total_mb} and {@code cpu_total_compute} in {@code client};
  *   <li>for drivers and users: {@code plugin.raw_exec.config.enabled}, and {@code driver.allowlist}, {@code driver.denylist},
  *       {@code user.denylist} and {@code user.checked_drivers} in {@code client.options}. No driver but {@code docker}, {@code exec} and
  *       {@code raw_exec} is checked;
@@ -50,6 +54,8 @@ public final class Refusals {
     private final JsonNode json;
     private final JobModel job;
     private final Set<String> addedVolumes;
+    /** Each takes a rendering of its client's files. */
+    private final Map<NodeSpec, ClientOffer> offers = new HashMap<>();
 
     /**
      * For a job as its file has it.
@@ -71,6 +77,7 @@ public final class Refusals {
             if (group.count() > 0) {
                 ofComponents(group).forEach(objection -> found.add(objection.by(CLIENTS)));
                 found.addAll(ofClients(group));
+                ofRoom(group).ifPresent(objection -> found.add(objection.by(CLIENTS)));
             }
         }
         return new ObstacleList(found).all();
@@ -84,7 +91,11 @@ public final class Refusals {
     }
 
     private List<Objection> ofPlacement(NodeSpec client, GroupBlock group) {
-        return new ClientOffer(topology, client).objections(job, group, addedVolumes);
+        return offer(client).objections(job, group, addedVolumes);
+    }
+
+    private ClientOffer offer(NodeSpec client) {
+        return offers.computeIfAbsent(client, any -> new ClientOffer(topology, client));
     }
 
     private List<Objection> ofServers() {
@@ -98,6 +109,15 @@ public final class Refusals {
         String highest = EffectiveSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
                 .text("server.job_max_priority")
                 .orElse(HIGHEST_PRIORITY);
+        List<List<String>> schedulers = topology.nomadServers().stream()
+                .map(server -> EffectiveSettings.fromUser(topology, server, Agent.NOMAD)
+                        .texts("server.enabled_schedulers"))
+                .toList();
+        if (schedulers.stream().noneMatch(types -> types.isEmpty() || types.contains(job.type()))) {
+            found.add(new Objection(
+                    job.origin(),
+                    "the job has the type " + job.type() + ", which is not in their server.enabled_schedulers"));
+        }
         int priority = json.path("Priority").asInt();
         if (highest.matches("\\d{1,9}") && priority > Integer.parseInt(highest)) {
             found.add(new Objection(
@@ -171,6 +191,25 @@ public final class Refusals {
                         ? CLIENTS
                         : CLIENTS + " like " + names.iterator().next())));
         return found;
+    }
+
+    /** The clients that suit a group must have room for all its instances. Those of a batch job may wait for each other. */
+    private Optional<Objection> ofRoom(GroupBlock group) {
+        GroupClaim claim = new GroupClaim(job, group);
+        List<ClientOffer> suitable = clientsFor(group).stream()
+                .map(this::offer)
+                .toList();
+        long room = suitable.stream().mapToLong(offer -> offer.room(claim)).sum();
+        if (suitable.isEmpty() || room >= group.count() || !job.type().equals("service")) {
+            return Optional.empty();
+        }
+        ClientOffer first = suitable.getFirst();
+        return first.whyNoMoreThan(first.room(claim), claim)
+                .map(words -> new Objection(
+                        group.origin(),
+                        "they have room for " + room + " of the " + group.count() + " instances of group "
+                                + group.name() + ". Each asks for " + words
+                                + ". If you have more clients, say how many with nomad-clients in nonet.yaml"));
     }
 
     /** Whether only a client with Docker's {@code volumes.enabled} runs a job. */

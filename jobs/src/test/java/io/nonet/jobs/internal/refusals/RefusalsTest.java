@@ -62,10 +62,37 @@ class RefusalsTest {
             'Volumes':{'v':{'Type':'host','Source':'v'}}                                 | read_only        | client { host_volume 'v' { path = '/v', read_only = true } } | client { host_volume 'v' { path = '/v' } }
             'Networks':[{'DynamicPorts':[{'Label':'p','HostNetwork':'n'}]}]              | host_network.n   | ~~                               | client { host_network 'n' { interface = 'eth7' } }
             'Networks':[{'ReservedPorts':[{'Label':'p','Value':81}]}]                    | reserved_ports   | client { reserved { reserved_ports = '22,80-90' } } | client { reserved { reserved_ports = '80,90' } }
+            'Networks':[{'ReservedPorts':[{'Label':'p','Value':81}]}]                    | host_network.b.reserved_ports | client { host_network 'b' { cidr = '10.0.0.0/8', reserved_ports = '80-90' } } | client { host_network 'b' { cidr = '10.0.0.0/8', reserved_ports = '90' } }
+            'Networks':[{'DynamicPorts':[{'Label':'p'}]}]                                | reserved_ports   | client { reserved { reserved_ports = '20000-25000,25001-32000' } } | client { reserved { reserved_ports = '20000-31000' } }
+            'Tasks':[{'Name':'t','Driver':'exec','Config':{'command':'a'},'Resources':{'MemoryMB':900}}] | client.reserved.memory | client { memory_total_mb = 1000, reserved { memory = 101 } } | client { memory_total_mb = 1000, reserved { memory = 100 } }
+            'Count':7,'Tasks':[{'Name':'t','Driver':'exec','Config':{'command':'a'},'Resources':{'CPU':400}}] | cpu_total_compute | client { cpu_total_compute = 1100 } | client { cpu_total_compute = 1200 }
             'Tasks':[{'Name':'t','Driver':'exec','Config':{'command':'a'}}]              | driver.allowlist | client { options { 'driver.allowlist' = 'docker' } } | ~~
             """)
     void aGroupIsRefusedIfNoClientSuitsIt(String group, String setting, String refusing, String allowing) {
         assertRefusedOnlyBy(refusing, allowing, group, setting);
+    }
+
+    @Test
+    void aTaskThatEndsBeforeTheOthersStartNeedsNoRoomBesideThem() {
+        Topology topology = like("client { memory_total_mb = 400 }");
+        String tasks = "'Tasks':[{'Name':'t','Driver':'exec','Config':{'command':'a'}},"
+                + "{'Name':'u','Driver':'exec','Config':{'command':'a'},'Lifecycle':{'Hook':'prestart','Sidecar':%s}}]";
+
+        assertThat(job(topology, JobNeeds.NONE, tasks.formatted(false)).refusals(topology))
+                .isEmpty();
+        assertThat(job(topology, JobNeeds.NONE, tasks.formatted(true)).refusals(topology))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"batch, 1", "service, 0"})
+    void aJobNeedsAServerThatSchedulesItsType(String scheduler, int refusals) {
+        String server = "server { enabled = true, enabled_schedulers = [\"" + scheduler + "\"] }";
+        Topology topology = Topology.builder()
+                .like("agents", Map.of("server/nomad.d/a.hcl", server, "client/nomad.d/a.hcl", CLIENT))
+                .build();
+
+        assertThat(job(topology, JobNeeds.NONE, "'Count':1").refusals(topology)).hasSize(refusals);
     }
 
     @Test
