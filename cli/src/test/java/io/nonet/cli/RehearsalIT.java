@@ -101,6 +101,10 @@ class RehearsalIT {
         write("moved", SERVER, CLIENT.replace("192.0.2.1", "192.0.2.77"));
         Files.writeString(Files.createDirectory(folder.resolve("cut")).resolve("nomad.snap"), "half");
 
+        write("mixed", SERVER, CLIENT.replace("192.0.2.1", "192.0.2.77") + "client { gc_interval = \"5m\" }");
+        assertThat(rehearse(ExitCode.INCONCLUSIVE, "--to", "mixed", "--dry-run"))
+                .contains("Not rehearsed: client.servers")
+                .doesNotContain("allow the jobs");
         rehearse(ExitCode.USAGE, "--to", "today");
         assertThat(rehearse(ExitCode.FAILED, "--to", "typo")).contains("server.hcl:4", "heartbeat_grase");
         assertThat(rehearse(ExitCode.INCONCLUSIVE, "--to", "moved"))
@@ -166,6 +170,17 @@ class RehearsalIT {
 
         assertThat(rehearse(ExitCode.FAILED, "--to", "next", "--dry-run"))
                 .contains("${meta.zone}", "client.meta.zone", "client.hcl:4");
+    }
+
+    @Test
+    void aDryRunChecksEachJobOfARepository() throws Exception {
+        Files.writeString(folder.resolve("a-sum.nomad"), BATCH);
+        Files.writeString(
+                folder.resolve("nonet.yaml"), "jobs:\n  a-sum: {files: a-sum.nomad}\n  desk: {files: desk.nomad}\n");
+        write("next", SERVER, CLIENT.replace("zone", "area"));
+
+        assertThat(nonet(ExitCode.FAILED, "rehearse", "--like", "today", "--to", "next", "--dry-run"))
+                .contains("${meta.zone}");
     }
 
     @Test

@@ -75,6 +75,19 @@ class RehearsedSecurityIT {
     }
 
     @Test
+    void theLastStageWithoutAGossipKeyNamesTheKeyringThatMustGo() throws Exception {
+        assertThat(rehearse(ExitCode.OK, GOSSIP.get(1), GOSSIP.get(0)))
+                .containsPattern("Rolling it out: it works if you also delete serf/\\*.keyring");
+    }
+
+    @Test
+    void aLookupThatNoJobMakesMustStillWork() throws Exception {
+        assertThat(new TestingChange(folder, 1)
+                        .rehearseWithoutLookups(ExitCode.FAILED, Map.of(), Map.of("consul", "domain = 'lan'")))
+                .contains("front.service.consul", "The change: domain", "it works");
+    }
+
+    @Test
     void aGossipKeyInOneStepSplitsThePool() throws Exception {
         assertThat(rehearse(ExitCode.FAILED, Map.of(), GOSSIP.get(3))).contains("memberlist", "it works");
     }

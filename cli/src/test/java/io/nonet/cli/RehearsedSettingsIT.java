@@ -21,7 +21,7 @@ class RehearsedSettingsIT {
     void requestsThatFailOnlyWithTheChangeMakeItUnsafe() throws Exception {
         assertThat(rehearse(Map.of(
                         "consul-client", "limits { rpc_rate = 1, rpc_max_burst = 10 }\ndisable_coordinates = true")))
-                .containsPattern("fail for .* 429 .* The change: limits.rpc_rate")
+                .containsPattern("Requests to service front .* 429 .* The change: limits.rpc_rate")
                 .doesNotContain("restart Nomad");
     }
 
@@ -31,7 +31,7 @@ class RehearsedSettingsIT {
                         Map.of("consul-client", "limits { kv_max_value_size = 100 }"),
                         "--key",
                         "front/menu=" + "x".repeat(101)))
-                .contains("front/menu", "413", "it works");
+                .contains("front/menu", "413", "consul-client.hcl", "it works");
     }
 
     @Test

@@ -56,7 +56,18 @@ record TestingChange(Path folder, int consulServers) {
     /** Both have more text for each file whose name begins with a key. A single quotation mark stands for a double one. */
     String rehearse(int exitCode, Map<String, String> today, Map<String, String> next, String... more)
             throws Exception {
-        Files.writeString(folder.resolve("front.nomad"), JOB);
+        return rehearse(JOB, exitCode, today, next, more);
+    }
+
+    /** With a job that answers by itself. */
+    String rehearseWithoutLookups(int exitCode, Map<String, String> today, Map<String, String> next) throws Exception {
+        return rehearse(JOB.replace("gethostbyname('front.service.consul')", "1"), exitCode, today, next);
+    }
+
+    private String rehearse(
+            String job, int exitCode, Map<String, String> today, Map<String, String> next, String... more)
+            throws Exception {
+        Files.writeString(folder.resolve("front.nomad"), job);
         write("today", today);
         write("next", next);
         Stream<String> words = Stream.of(

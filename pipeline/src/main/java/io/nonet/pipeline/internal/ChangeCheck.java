@@ -2,9 +2,15 @@ package io.nonet.pipeline.internal;
 
 import io.nonet.docker.internal.LoneMachine;
 import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.ReadJob;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
+import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.AgentChange.Difference;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.change.Suspects;
@@ -26,24 +32,58 @@ final class ChangeCheck {
     static Optional<TrialOutcome> outcome(Host host, ReadJob job, ParsedJobs parsed) {
         return job.request()
                 .change()
-                .flatMap(change -> ending(host, change).or(() -> ofJobs(change, parsed)))
+                .flatMap(change -> ofAgents(host, change)
+                        .or(() -> ofJobs(change, job, parsed))
+                        .or(() -> change.whyPointless().map(words -> new Ending(Verdict.INCONCLUSIVE, words))))
                 .map(ending -> TrialOutcome.without(job.request(), TrialOutcome.End.JUDGED, ending));
     }
 
+    /** The outcome of a dry run that has found nothing wrong, if some differences were not part of it. */
+    static Optional<TrialOutcome> gap(ReadJob job) {
+        return job.request()
+                .change()
+                .map(change -> change.differences(false))
+                .filter(left -> !left.isEmpty())
+                .map(left -> TrialOutcome.without(
+                        job.request(),
+                        TrialOutcome.End.JUDGED,
+                        new Ending(Verdict.INCONCLUSIVE, PlannedChange.notRehearsed(left), FindingType.NOT_REHEARSED)));
+    }
+
     /** What today's agents refuse as well is not the change's. */
-    private static Optional<Ending> ofJobs(PlannedChange change, ParsedJobs parsed) {
+    private static Optional<Ending> ofJobs(PlannedChange change, ReadJob job, ParsedJobs parsed) {
         List<Difference> differences = change.agents().differences();
+        if (parsed.refusedBy(change.agents().from()).isPresent()) {
+            return Optional.empty();
+        }
         return parsed.refusedBy(change.agents().to())
-                .filter(any -> parsed.refusedBy(change.agents().from()).isEmpty())
-                .map(refused -> new Ending(
+                .map(TrialResult::reason)
+                .or(() -> whyUnplaced(change.agents(), job.cluster().fitting(), parsed.jobs()))
+                .map(why -> "A job cannot start again. " + why + "\n" + Suspects.of(why, differences))
+                .or(() -> change.movedVolumes(parsed.jobs()))
+                .map(words -> new Ending(
                         Verdict.FAILED,
-                        "A job cannot start again. " + refused.reason() + "\n"
-                                + Suspects.of(refused.reason(), differences)
-                                + "\nIt showed before the launch, when the jobs were planned against the next files.",
+                        words + "\nIt showed before the launch, when the jobs were planned against the next files.",
                         FindingType.UNSAFE_CHANGE));
     }
 
-    private static Optional<Ending> ending(Host host, PlannedChange change) {
+    /** What the jobs lack only with the next files, such as enough clients that suit them. */
+    private static Optional<String> whyUnplaced(AgentChange change, JobCluster cluster, List<AdaptedJob> jobs) {
+        if (TopologyParts.of(change.from()).like().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> unmet = cluster.fit(change.to(), jobs).unmet();
+        if (unmet.size() <= cluster.fit(change.from(), jobs).unmet().size()) {
+            return Optional.empty();
+        }
+        String words = String.join("\n", unmet);
+        for (AdaptedJob job : jobs) {
+            words = GivenValues.hide(job.file(), words);
+        }
+        return Optional.of(words);
+    }
+
+    private static Optional<Ending> ofAgents(Host host, PlannedChange change) {
         change.agents().howFaithful().forEach(words -> host.say("nonet: in this rehearsal, " + words));
         change.differences(true).forEach(words -> host.say("nonet: changes: " + words));
         change.differences(false).forEach(words -> host.say("nonet: differs, and cannot be rehearsed: " + words));
@@ -54,8 +94,7 @@ final class ChangeCheck {
                     .map(words -> new Ending(
                             Verdict.FAILED,
                             words + "\nIt showed before the launch, when the files were validated.",
-                            FindingType.UNSAFE_CHANGE))
-                    .or(() -> change.whyPointless().map(words -> new Ending(Verdict.INCONCLUSIVE, words)));
+                            FindingType.UNSAFE_CHANGE));
         }
     }
 }

@@ -166,7 +166,38 @@ public final class Pipeline implements AutoCloseable {
         return launch.apply(fitted);
     }
 
-    /** Tries such a job on that cluster. Otherwise as {@link #tryEach}. */
+    /**
+     * The dry run of a rehearsal. Only the jobs of which it cannot say that the next files allow them get the outcome of a trial.
+     *
+     * @param tell gets each such outcome
+     * @throws JobFileException if a job cannot run, whatever the change
+     */
+    public JobResults checkEach(Consumer<TrialOutcome> tell) {
+        JobResults results = new JobResults(list, false);
+        for (JobEntry entry : list.jobs()) {
+            ReadJob job = read(entry);
+            ParsedJobs parsed = parse(job);
+            Optional<TrialOutcome> outcome =
+                    ChangeCheck.outcome(host, job, parsed).or(() -> refusal(job, parsed));
+            if (outcome.isEmpty()) {
+                job.cluster()
+                        .fitting()
+                        .announce(
+                                fit(job, parsed, List.of()).cluster(),
+                                job.request().files().get(0).name());
+                outcome = ChangeCheck.gap(job);
+            }
+            if (outcome.isPresent()) {
+                tell.accept(outcome.get());
+                results.tried(job, outcome.get(), Duration.ZERO);
+            } else {
+                results.examined(entry, List.of());
+            }
+        }
+        return results;
+    }
+
+    /** Tries the job of {@link #fitOne} on that cluster. Otherwise as {@link #tryEach}. */
     public JobResults tryOn(String cluster, FittedJob fitted, Consumer<TrialOutcome> tell) {
         JobResults results = new JobResults(list, false);
         Instant began = host.clock().instant();

@@ -98,6 +98,47 @@ public record AgentChange(Topology from, Topology to) {
         return List.copyOf(found);
     }
 
+    /** The differences that an agent on a node of a running cluster gets. */
+    public List<Difference> differences(Topology running, NodeSpec node, Agent agent) {
+        List<Difference> own = new ArrayList<>();
+        TopologyParts.of(running).like().ifPresent(like -> {
+            for (Profile kind : like.roles(agent, node).keySet()) {
+                own.addAll(differences(profiles(from).get(like.profiles().indexOf(kind))));
+            }
+        });
+        return differences().stream()
+                .filter(one -> one.agent() == agent && (one.key().isEmpty() || own.isEmpty() || own.contains(one)))
+                .toList();
+    }
+
+    private List<Difference> differences(Profile today) {
+        return counterpart(today)
+                .map(next -> new SettingChanges(this, written()).between(today, next))
+                .orElse(List.of());
+    }
+
+    /** The setting by which one of today's clients gives a host volume another folder, or none. Empty if the volume keeps its folder. */
+    public Optional<Difference> movesVolume(NodeSpec client, String volume) {
+        String key = "client.host_volume." + volume + ".path";
+        Optional<Profile> kind = TopologyParts.of(from)
+                .like()
+                .flatMap(like -> like.nearest(Agent.NOMAD, Role.NOMAD_CLIENT.label(), client));
+        Optional<String> before = kind.flatMap(today -> folder(from, today, key));
+        Optional<String> after = kind.flatMap(this::counterpart).flatMap(next -> folder(to, next, key));
+        if (before.isEmpty() || before.equals(after) || MissingValue.isIn(before.get() + after.orElse(""))) {
+            return Optional.empty();
+        }
+        return differences(kind.get()).stream()
+                .filter(one -> one.key().equalsIgnoreCase(key))
+                .findFirst();
+    }
+
+    private static Optional<String> folder(Topology topology, Profile profile, String key) {
+        return new AgentSettings(TopologyParts.of(topology).like().orElseThrow().stated(profile))
+                .text(key)
+                .map(path -> (path + "/").replaceAll("/(\\.?/)+", "/"));
+    }
+
     private VerbatimAgents written() {
         return new VerbatimAgents(from, to, today -> counterpart(today).orElse(today));
     }

@@ -54,9 +54,10 @@ record SettingChanges(AgentChange change, VerbatimAgents written) {
                     Optional.ofNullable(wanted.get(key)).filter(stays.negate()).flatMap(one -> onNode(to, next, one));
             boolean isRehearsed =
                     row.isPresent() && !before.equals(after) && (after.isPresent() || !wanted.containsKey(key));
-            String name = MissingValue.shown(row.filter(one -> one.treatment() == Treatment.REPLACED)
-                    .map(one -> one.nameOf(setting))
-                    .orElse(key));
+            String name = MissingValue.shown(
+                    row.filter(one -> one.treatment() == Treatment.REPLACED && !setting.isWithin("client.host_network"))
+                            .map(one -> one.nameOf(setting))
+                            .orElse(key));
             String how = !isRehearsed
                     ? ""
                     : after.map(value ->

@@ -153,6 +153,15 @@ public final class VerbatimFiles {
         return of(agent, node).map(own -> own.gossipKey().isPresent()).orElse(true);
     }
 
+    /** Whether all of Consul's agents send their gossip in the clear and accept it so, whatever key they have. */
+    public boolean gossipsInTheClear() {
+        return areUsers(Agent.CONSUL)
+                && all(Agent.CONSUL)
+                        .allMatch(own -> own.gossipKey().isEmpty()
+                                || Stream.of("encrypt_verify_incoming", "encrypt_verify_outgoing")
+                                        .noneMatch(key -> own.stated().isOn(key, true)));
+    }
+
     /** Whether the servers of a system talk to each other at other ports than those of a launch. */
     public boolean movesServerPorts(Agent agent) {
         Map<String, Port> ports = agent == Agent.CONSUL

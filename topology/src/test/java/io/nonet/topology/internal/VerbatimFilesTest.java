@@ -144,6 +144,47 @@ class VerbatimFilesTest {
     }
 
     @Test
+    void eachAgentGetsOnlyTheDifferencesOfItsOwnFiles() {
+        Topology today = like();
+        AgentChange change = new AgentChange(today, like("consul", "limits { kv_max_value_size = 9 }"));
+
+        assertThat(change.differences(today, today.consulServers().get(0), Agent.CONSUL))
+                .singleElement()
+                .asString()
+                .contains("consul-server.hcl");
+        assertThat(change.differences(today, today.nomadClients().get(0), Agent.CONSUL))
+                .singleElement()
+                .asString()
+                .contains("consul-client.hcl");
+        assertThat(change.differences(today, today.nomadClients().get(0), Agent.NOMAD))
+                .isEmpty();
+    }
+
+    @Test
+    void whatIsNotRehearsedOfANetworkIsNamedByItsOwnKey() {
+        Topology next =
+                like("nomad-client", "client { host_network 'b' { cidr = '10.0.0.0/8', reserved_ports = '9' } }");
+
+        assertThat(new AgentChange(like(), next).differences())
+                .filteredOn(one -> !one.isRehearsed())
+                .extracting(Difference::words)
+                .singleElement()
+                .asString()
+                .contains("client.host_network.b.cidr")
+                .doesNotContain("10.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, false", "false, true, false", "true, false, false", "false, false, true"})
+    void gossipIsInTheClearOnlyIfNeitherDirectionIsVerified(boolean incoming, boolean outgoing, boolean isClear) {
+        Topology files = like(
+                "consul",
+                "encrypt = 'b2xk'~encrypt_verify_incoming = " + incoming + "~encrypt_verify_outgoing = " + outgoing);
+
+        assertThat(next(files, files).gossipsInTheClear()).isEqualTo(isClear);
+    }
+
+    @Test
     void aDomainThatStaysRestartsNoConsul() {
         Topology today = like("consul", "domain = 'lon'");
 

@@ -1,5 +1,7 @@
 package io.nonet.cli.internal.trial;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
@@ -18,16 +20,20 @@ import io.nonet.pipeline.internal.read.JobFilter;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.LooseFiles;
 import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.report.RepositoryMarkdown;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.request.ChangeRequest;
 import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.reports.model.internal.RehearsalSummary;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -163,11 +169,14 @@ public final class RehearseCommand extends CliCommand {
                 });
             }
             if (dryRun) {
-                return pipeline.fitOne(List.of(), this::tell, results -> finish(results, list), fitted -> {
-                    terminal.say(
-                            "The agents accept the next files, and these allow the jobs. Nothing was launched, so this does not show that the change is safe.");
-                    return ExitCode.OK;
-                });
+                JobResults refused = pipeline.checkEach(this::tell);
+                if (list.jobs().stream()
+                        .anyMatch(job -> refused.trialOf(job.name()).isPresent())) {
+                    return finish(refused, list);
+                }
+                terminal.say(
+                        "The agents accept the next files, and these allow the jobs. Nothing was launched, so this does not show that the change is safe.");
+                return ExitCode.OK;
             }
             return finish(pipeline.tryEach(this::tell), list);
         }
@@ -191,13 +200,26 @@ public final class RehearseCommand extends CliCommand {
                 .max(Comparator.comparing((TrialOutcome one) -> ExitCode.of(one) == ExitCode.FAILED)
                         .thenComparingInt(ExitCode::of))
                 .orElseThrow();
+        Map<String, RehearsalSummary> summaries = new HashMap<>();
+        list.jobs()
+                .forEach(job -> results.trialOf(job.name())
+                        .ifPresent(one -> summaries.put(job.name(), RehearsalText.summary(one.result()))));
         if (json && list instanceof Repository repository) {
-            terminal.print(new RepositoryOutput(
+            ObjectNode all = new RepositoryOutput(
                             results.report(), results, repository.file().name(), verbose)
-                    .json(worst.page())
-                    .toPrettyString());
+                    .json(worst.page());
+            for (JsonNode job : all.path("jobs")) {
+                RehearsalSummary summary = summaries.get(job.path("name").asText());
+                if (summary != null) {
+                    ((ObjectNode) job).set("rehearsal", summary.json());
+                }
+            }
+            terminal.print(all.toPrettyString());
         } else if (json) {
-            terminal.print(TrialJson.of(list.jobs().get(0).name(), worst).toPrettyString());
+            terminal.print(TrialJson.of(list.jobs().get(0).name(), worst)
+                    .<ObjectNode>set(
+                            "rehearsal", RehearsalText.summary(worst.result()).json())
+                    .toPrettyString());
         } else {
             Paragraphs.list(
                             "Accepted:",
@@ -207,7 +229,7 @@ public final class RehearseCommand extends CliCommand {
                     .forEach(terminal::print);
             outcomes.forEach(one -> one.page().ifPresent(path -> terminal.print("report: " + path)));
         }
-        reports.write(context, results::report);
+        reports.write(context, results::report, report -> RepositoryMarkdown.write(report, summaries));
         return list instanceof Repository && !results.has(End.REFUSED) ? ExitCode.of(results) : ExitCode.of(worst);
     }
 }

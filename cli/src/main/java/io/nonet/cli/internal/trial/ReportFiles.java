@@ -47,6 +47,10 @@ final class ReportFiles extends CommandOptions {
     }
 
     private List<Wanted> wanted(CliContext context) {
+        return wanted(context, RepositoryMarkdown::write);
+    }
+
+    private List<Wanted> wanted(CliContext context, Function<RepositoryReport, String> summary) {
         Path folder = context.workingDirectory();
         return Stream.of(
                         Optional.ofNullable(sarif)
@@ -56,11 +60,8 @@ final class ReportFiles extends CommandOptions {
                                 .map(file -> new Wanted(
                                         "--junit", folder.resolve(file), OutputFormat.XML, RepositoryJunitXml::write)),
                         Optional.ofNullable(markdown)
-                                .map(file -> new Wanted(
-                                        "--markdown",
-                                        folder.resolve(file),
-                                        OutputFormat.MARKDOWN,
-                                        RepositoryMarkdown::write)))
+                                .map(file ->
+                                        new Wanted("--markdown", folder.resolve(file), OutputFormat.MARKDOWN, summary)))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -93,7 +94,12 @@ final class ReportFiles extends CommandOptions {
 
     /** Asks for the report only if a file is wanted. */
     void write(CliContext context, Supplier<RepositoryReport> report) {
-        List<Wanted> wanted = wanted(context);
+        write(context, report, RepositoryMarkdown::write);
+    }
+
+    /** @param summary writes the Markdown */
+    void write(CliContext context, Supplier<RepositoryReport> report, Function<RepositoryReport, String> summary) {
+        List<Wanted> wanted = wanted(context, summary);
         if (wanted.isEmpty()) {
             return;
         }

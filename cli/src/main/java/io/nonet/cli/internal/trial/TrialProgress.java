@@ -41,6 +41,9 @@ final class TrialProgress implements TrialDisplay {
     /** This stands in place of the disturbances, if there are none. */
     private static final String START = "start";
 
+    /** The row of a rehearsal's steps without the change, which have no result of their own. */
+    private static final String BASELINE = "baseline";
+
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
 
     private static final String GREEN = "\u001b[32m";
@@ -78,6 +81,9 @@ final class TrialProgress implements TrialDisplay {
         this.clock = clock;
         this.began = clock.instant();
         this.lastSaid = began;
+        if (disturbances.contains(Disturbance.CHANGE)) {
+            rows.put(BASELINE, queued());
+        }
         disturbances.forEach(one -> rows.put(one.label(), queued()));
     }
 
@@ -92,7 +98,8 @@ final class TrialProgress implements TrialDisplay {
         followed++;
         timeline.addListener(hasSeveralClusters ? everyStep.labelled("[" + followed + "] ") : everyStep);
         timeline.addListener(lane);
-        lane.workOn(List.of(share.stream().map(Disturbance::label).findFirst().orElse(START)));
+        String first = share.stream().map(Disturbance::label).findFirst().orElse(START);
+        lane.workOn(List.of(rows.containsKey(BASELINE) ? BASELINE : first));
         return lane;
     }
 
@@ -150,7 +157,12 @@ final class TrialProgress implements TrialDisplay {
         }
 
         private void workOn(List<String> labels) {
-            rows.replaceAll((label, row) -> row.lane().equals(Optional.of(this)) ? queued() : row);
+            rows.replaceAll((label, row) -> {
+                if (!row.lane().equals(Optional.of(this))) {
+                    return row;
+                }
+                return label.equals(BASELINE) ? new Row("ended", "", Optional.empty()) : queued();
+            });
             labels.forEach(label -> rows.put(label, new Row("", "", Optional.of(this))));
         }
     }

@@ -63,6 +63,30 @@ class TrialProgressTest {
     }
 
     @Test
+    void theStepsOfARehearsalBeforeItsChangeAreThoseOfTheBaseline() {
+        List<Disturbance> rounds = List.of(Disturbance.CHANGE, Disturbance.WAY_BACK);
+        TrialProgress progress =
+                new TrialProgress(TestingTerminal.plain().terminal(), clock, rounds, TrialProgress.Detail.ROUNDS, 1);
+        var lane = progress.follow(timeline, rounds);
+        timeline.record(Step.started("restart"));
+
+        assertThat(progress.board(80, 24))
+                .filteredOn(line -> line.contains("restart"))
+                .singleElement()
+                .asString()
+                .startsWith("baseline");
+
+        lane.begins(List.of(Disturbance.CHANGE));
+
+        assertThat(progress.board(80, 24))
+                .filteredOn(line -> line.contains("restart"))
+                .singleElement()
+                .asString()
+                .startsWith("change");
+        assertThat(progress.board(80, 24).getFirst()).doesNotContain("queued");
+    }
+
+    @Test
     void aFileGetsTheWholeReasonOfAWaitOnce() {
         TestingTerminal terminal = TestingTerminal.plain();
         TrialProgress progress = begin(terminal, DRAIN, DRAIN);

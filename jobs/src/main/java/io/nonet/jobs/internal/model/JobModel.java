@@ -54,7 +54,7 @@ public record JobModel(
      * @param text that of the file from which Nomad has made the JSON
      */
     public static JobModel of(JobSpec spec, String file, String text) {
-        BlockLines lines = BlockLines.of(spec.json(), text);
+        BlockLines lines = BlockLines.of(spec.json(), file.startsWith(Origin.NONETS_OWN) ? "" : text);
         return new JobReader(spec, pointer -> new Origin(pointer, file, lines.line(pointer))).job();
     }
 

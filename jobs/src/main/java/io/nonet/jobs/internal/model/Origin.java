@@ -11,6 +11,9 @@ import java.util.List;
  */
 public record Origin(String pointer, String file, int line) {
 
+    /** How the name of a job of Nonet's own begins. The user has no such file, so its blocks have no lines. */
+    public static final String NONETS_OWN = "Nonet's own job ";
+
     /** A message about the block, after its line if that is known. */
     public String locate(String message) {
         return line == 0 ? message : "line " + line + ": " + message;

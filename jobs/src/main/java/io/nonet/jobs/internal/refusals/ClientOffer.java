@@ -50,8 +50,10 @@ public final class ClientOffer {
 
     private static final long LAST_DYNAMIC_PORT = 32_000;
 
-    private static final Resource MEMORY = new Resource("MB", "client.memory_total_mb", "client.reserved.memory", ClientSettings::memory);
-    private static final Resource CPU = new Resource("MHz", "client.cpu_total_compute", "client.reserved.cpu", ClientSettings::cpu);
+    private static final Resource MEMORY =
+            new Resource("MB", "client.memory_total_mb", "client.reserved.memory", ClientSettings::memory);
+    private static final Resource CPU =
+            new Resource("MHz", "client.cpu_total_compute", "client.reserved.cpu", ClientSettings::cpu);
 
     /** A resource of a client, and its keys. */
     private record Resource(String unit, String total, String reserved, Function<ClientSettings, OptionalInt> size) {}
@@ -236,7 +238,8 @@ public final class ClientOffer {
         long first = number("client.min_dynamic_port").orElse(FIRST_DYNAMIC_PORT);
         long last = number("client.max_dynamic_port").orElse(LAST_DYNAMIC_PORT);
         List<String> keys = reservations();
-        String reserved = keys.stream().flatMap(key -> stated.text(key).stream()).collect(Collectors.joining(","));
+        String reserved =
+                keys.stream().flatMap(key -> stated.text(key).stream()).collect(Collectors.joining(","));
         if (keys.isEmpty() || LongStream.rangeClosed(first, last).anyMatch(port -> !isAmong((int) port, reserved))) {
             return Optional.empty();
         }
@@ -259,7 +262,8 @@ public final class ClientOffer {
                 .flatMap(kind -> kind.nodes().stream())
                 .anyMatch(node -> resource.size().apply(node.client()).equals(total));
         return total.isPresent() && isStated
-                ? Optional.of(Math.max(0, total.getAsInt() - number(resource.reserved()).orElse(0L)))
+                ? Optional.of(Math.max(
+                        0, total.getAsInt() - number(resource.reserved()).orElse(0L)))
                 : Optional.empty();
     }
 

@@ -196,9 +196,7 @@ public final class Refusals {
     /** The clients that suit a group must have room for all its instances. Those of a batch job may wait for each other. */
     private Optional<Objection> ofRoom(GroupBlock group) {
         GroupClaim claim = new GroupClaim(job, group);
-        List<ClientOffer> suitable = clientsFor(group).stream()
-                .map(this::offer)
-                .toList();
+        List<ClientOffer> suitable = clientsFor(group).stream().map(this::offer).toList();
         long room = suitable.stream().mapToLong(offer -> offer.room(claim)).sum();
         if (suitable.isEmpty() || room >= group.count() || !job.type().equals("service")) {
             return Optional.empty();

@@ -1,11 +1,15 @@
 package io.nonet.pipeline.internal.report;
 
 import static io.nonet.reports.internal.machine.Markdown.code;
+import static java.util.Objects.requireNonNull;
 
 import io.nonet.pipeline.internal.report.JobReport.Status;
 import io.nonet.reports.internal.machine.Markdown;
+import io.nonet.reports.model.internal.RehearsalSummary;
 import io.nonet.reports.model.internal.Words;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Writes a short summary of a repository's jobs in Markdown, for a pull request. */
 public final class RepositoryMarkdown {
@@ -40,6 +44,42 @@ public final class RepositoryMarkdown {
                 .toList();
         findings.stream().limit(MOST_FINDINGS).forEach(out::append);
         out.append(more(findings.size() - MOST_FINDINGS, "findings"));
+        return withAcceptedAndScope(out, report);
+    }
+
+    /**
+     * Writes the result of {@code nonet rehearse} in the sentences of the terminal.
+     *
+     * @param rehearsals by the names of their jobs
+     */
+    public static String write(RepositoryReport report, Map<String, RehearsalSummary> rehearsals) {
+        StringBuilder out = new StringBuilder();
+        List<JobReport> jobs = report.jobs().stream()
+                .filter(job -> rehearsals.containsKey(job.name()))
+                .toList();
+        int leftOut = 0;
+        for (JobReport job : jobs) {
+            RehearsalSummary summary = requireNonNull(rehearsals.get(job.name()));
+            String section = "## " + icon(job.status()) + " Nonet's rehearsal with " + cell(job.name()) + ": "
+                    + text(summary.result()) + "\n\n"
+                    + summary.problem()
+                            .map(words -> Markdown.block(
+                                    Words.shortened(words, LONGEST_ACCEPTED), Markdown.LINES_OF_A_PROBLEM))
+                            .orElse("")
+                    + summary.details().stream()
+                            .map(detail -> text(Words.shortened(detail, LONGEST_FINDING)) + "\n\n")
+                            .collect(Collectors.joining());
+            if (out.isEmpty() || out.length() + section.length() <= LONGEST_SUMMARY - LONGEST_ACCEPTED) {
+                out.append(section);
+            } else {
+                leftOut++;
+            }
+        }
+        out.append(more(leftOut, "jobs that do not fit here"));
+        return withAcceptedAndScope(out, report);
+    }
+
+    private static String withAcceptedAndScope(StringBuilder out, RepositoryReport report) {
         List<String> accepted = report.jobs().stream()
                 .flatMap(job -> job.findings().stream()
                         .flatMap(one -> one

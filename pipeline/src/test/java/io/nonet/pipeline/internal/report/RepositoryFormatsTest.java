@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Diagnosis;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;
 import io.nonet.pipeline.internal.report.JobFinding.Place;
+import io.nonet.reports.model.internal.RehearsalSummary;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -67,6 +71,35 @@ class RepositoryFormatsTest {
 
         assertThat(outsideOfCode).contains("sound").doesNotContain("<script", "](", "@d", "http://", "\n# e", "\u001b");
         assertThat(RepositoryPage.write(report)).contains("&lt;script").doesNotContain("<script", "\u001b");
+    }
+
+    @Test
+    void markdownOfARehearsalHasItsSentencesAsText() {
+        JobTried change = new JobTried(
+                "change",
+                Verdict.PASSED,
+                "done",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(new JobTried.Details(
+                        "sound",
+                        "sound.nomad",
+                        List.of(),
+                        List.of(),
+                        Stream.of("Rehearsed a limit " + HOSTILE)
+                                .map(text -> new JobTried.Finding("change", "note", text, Optional.empty()))
+                                .toList(),
+                        List.of())));
+        RehearsalSummary summary = new RehearsalSummary(Verdict.PASSED, "", List.of(change), List.of(), false);
+
+        assertThat(RepositoryMarkdown.write(
+                        new RepositoryReport(List.of(job("sound", List.of())), List.of()), Map.of("sound", summary)))
+                .contains(": " + summary.result() + "\n", "Rehearsed a limit")
+                .doesNotContain("passed", "<script", "](", "\n# e", "\u001b");
     }
 
     @Test

@@ -19,12 +19,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RehearsalSummaryTest {
     private static final String FAILURE =
-            "Requests fail.\nThe change: kv_max_value_size = 10 (consul.hcl:3).\nIt showed at step 2: start anew.";
+            "Requests fail.\nThe change: kv_max_value_size = 10 (consul.hcl:3).\nIt showed at this step: start anew.";
 
     @TempDir
     private Path folder;
@@ -93,6 +94,71 @@ class RehearsalSummaryTest {
         assertThat(steps(run)).containsExactly(Tone.DONE, Tone.DONE, Tone.FAILED);
         assertThat(failedSteps(run)).containsExactly(Optional.empty(), Optional.of(2));
         assertThat(Page.ofRun(run)).contains("<title>not safe, since there is no way back");
+    }
+
+    /** A job's result with findings of the form {@code kind id text}. */
+    private static JobTried job(String label, String job, Verdict verdict, String... findings) {
+        List<Finding> all = Stream.of(findings)
+                .map(one -> one.split(" ", 3))
+                .map(parts -> new Finding(parts[1], parts[0], parts[2], Optional.empty()))
+                .toList();
+        return new JobTried(
+                label,
+                verdict,
+                "the reason of " + job,
+                Optional.of(100),
+                Optional.of(0),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(new JobTried.Details(job, job + ".nomad", List.of(), List.of(), all, List.of())));
+    }
+
+    private static RehearsalSummary summary(Verdict verdict, JobTried... tried) {
+        return new RehearsalSummary(verdict, "overall", List.of(tried), List.of(), false);
+    }
+
+    @Test
+    void anOutageThatLastsComesFirstWhicheverJobHasIt() {
+        JobTried first = job("change", "web", Verdict.FAILED, "failure unsafe-change a step");
+        JobTried second = job("change", "api", Verdict.FAILED, "failure not-back 9 of the last 9");
+        JobTried mended = job("way-back", "api", Verdict.PASSED);
+        JobTried broken = job("way-back", "api", Verdict.FAILED, "failure not-back still");
+
+        assertThat(summary(Verdict.FAILED, first, second, mended).problem().orElseThrow())
+                .containsSubsequence("lasts", "until it is rolled back", "9 of the last 9", "a step");
+        assertThat(summary(Verdict.FAILED, first, second, broken).problem().orElseThrow())
+                .contains("lasts")
+                .doesNotContain("rolled back");
+        assertThat(summary(Verdict.FAILED, first, mended).problem()).hasValue("a step");
+    }
+
+    @Test
+    void neitherAFailedStepNorAnInconclusiveJobHidesAnotherFailure() {
+        JobTried loses = job("change", "db", Verdict.FAILED, "failure writes-lost 3 writes");
+
+        assertThat(summary(Verdict.FAILED, job("change", "web", Verdict.FAILED, "failure unsafe-change a step"), loses)
+                        .problem()
+                        .orElseThrow())
+                .contains("a step", "3 writes");
+        assertThat(summary(Verdict.FAILED, job("change", "web", Verdict.INCONCLUSIVE), loses)
+                        .problem())
+                .hasValue("3 writes");
+    }
+
+    @Test
+    void eachFurtherStepIsPartOfTheAnswerOfItsDirection() {
+        JobTried plain = job("change", "web", Verdict.PASSED);
+        JobTried helped = job("change", "web", Verdict.PASSED, "note further-step bootstrap");
+        JobTried back = job("way-back", "web", Verdict.PASSED, "note further-step delete", "note further-step enable");
+
+        assertThat(summary(Verdict.PASSED, plain, back).result()).isEqualTo("safe");
+        assertThat(summary(Verdict.PASSED, helped, back).result()).startsWith("safe, ");
+        assertThat(summary(Verdict.PASSED, helped, back).details())
+                .satisfiesExactly(
+                        out -> assertThat(out).contains("bootstrap").doesNotContain("delete"),
+                        again -> assertThat(again).contains("Going back", "if you also", "delete", "enable"));
     }
 
     @Test

@@ -22,7 +22,7 @@ import java.util.Optional;
 public record KeptOnDisk(Difference change, List<NodeSpec> nodes, String isUsed, String instead) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    public static Optional<KeptOnDisk> of(VerbatimFiles today, Difference change) {
+    public static Optional<KeptOnDisk> of(VerbatimFiles today, VerbatimFiles next, Difference change) {
         Agent agent = change.agent();
         List<NodeSpec> servers = today.topology().nodes(agent.servers());
         if (change.key().endsWith("raft_logstore.backend") && change.value().equals("\"wal\"")) {
@@ -44,8 +44,30 @@ public record KeptOnDisk(Difference change, List<NodeSpec> nodes, String isUsed,
                 withKeys,
                 "! ls %1$s || cat %1$s | grep -o '[A-Za-z0-9+/=]\\{24,\\}' | head -n1 | grep -qrFf - /etc/%2$s.d"
                         .formatted(AgentRollout.keyrings(agent), agent.label()),
-                "keeps the old key in its keyring, and a new agent with the next files could not join it. Change the keyring first, with "
-                        + (agent == Agent.CONSUL ? "consul keyring" : "nomad operator gossip keyring") + "."));
+                "keeps the old key in its keyring, and a new agent with the next files could not join it. "
+                        + (next.hasGossipKey(withKeys.getFirst(), agent) ? toChangeKey(agent) : toRemoveKey(agent))));
+    }
+
+    /** Where an operator finds the files in which an agent keeps its gossip keys. */
+    public static String keyrings(Agent agent) {
+        return agent == Agent.CONSUL
+                ? "serf/*.keyring in the data_dir of each Consul agent"
+                : "server/serf.keyring in the data_dir of each Nomad server";
+    }
+
+    private static String toChangeKey(Agent agent) {
+        String command = agent == Agent.CONSUL ? "consul keyring -%s=%s" : "nomad operator gossip keyring %s %s";
+        return "Change the keyring first, with " + command.formatted("install", "NEW_KEY") + ", then "
+                + command.formatted("use", "NEW_KEY") + ", and then " + command.formatted("remove", "OLD_KEY") + ".";
+    }
+
+    /** No command removes the last key of a keyring. */
+    private static String toRemoveKey(Agent agent) {
+        return agent == Agent.CONSUL
+                ? "Turn encryption off in three stages: encrypt_verify_incoming = false, then also"
+                        + " encrypt_verify_outgoing = false, and then remove the key and delete " + keyrings(agent)
+                        + " before you restart it."
+                : "Stop all servers, delete " + keyrings(agent) + ", and start them without the key.";
     }
 
     /** Words if an agent does not follow it. */

@@ -4,13 +4,19 @@ import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.internal.validation.AgentValidation;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.refusals.Refusals;
+import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.AgentChange.Difference;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -60,6 +66,45 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot, Optiona
                                 : "Nothing was rehearsed, since Nonet replaces or leaves out all that differs: "
                                         + String.join(", ", differences(false)) + ".")
                 .filter(any -> differences(true).isEmpty());
+    }
+
+    /** Words if no agent gets some of the differences. */
+    public static String notRehearsed(List<String> differences) {
+        return "Not rehearsed: " + String.join(", ", differences)
+                + ". Rehearse the change without that, and test it in another way.";
+    }
+
+    /** Words if a job would no longer find what it has in a host volume. The nodes keep Nonet's folders, so no run shows that. */
+    public Optional<String> movedVolumes(List<AdaptedJob> jobs) {
+        if (TopologyParts.of(agents.from()).like().isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> lines = new LinkedHashSet<>();
+        Set<String> settings = new LinkedHashSet<>();
+        for (AdaptedJob job : jobs) {
+            Refusals placement = new Refusals(
+                    agents.from(),
+                    job.spec(),
+                    job.model(),
+                    job.file().needs().sharing().keySet());
+            for (GroupBlock group : job.model().groups()) {
+                for (String volume : group.count() == 0 ? List.<String>of() : group.hostVolumes()) {
+                    for (NodeSpec client : placement.clientsFor(group)) {
+                        agents.movesVolume(client, volume).ifPresent(setting -> {
+                            lines.add("Job " + job.model().id() + " finds another folder in the host volume " + volume
+                                    + ", which is empty unless you move the data.");
+                            settings.add(setting.words());
+                        });
+                    }
+                }
+            }
+        }
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(String.join("\n", lines)
+                + "\nIf you move the data with the setting, that was not rehearsed.\nThe change: "
+                + String.join(", ", settings) + ".");
     }
 
     /**

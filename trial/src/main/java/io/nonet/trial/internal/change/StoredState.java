@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,9 @@ public final class StoredState {
     private final WriteProbes writes;
     /** The expected state of each stored thing, by its description. */
     private Map<String, String> expected = Map.of();
+
+    /** The things that have differed at the last comparison. */
+    private final Set<String> differing = new HashSet<>();
 
     /** @param ownJobs the ids of those that the trial runs, and so changes */
     public StoredState(Cluster cluster, Set<String> ownJobs) {
@@ -146,6 +150,7 @@ public final class StoredState {
     public List<String> differences() {
         Map<String, String> now = read();
         List<String> found = new ArrayList<>();
+        differing.clear();
         new TreeMap<>(expected).forEach((thing, was) -> {
             String is = now.get(thing);
             if (is == null) {
@@ -154,6 +159,7 @@ public final class StoredState {
                     found.add(thing + " is gone");
                 }
             } else if (!is.equals(was) && !was.equals(NO_ROOM) && !was.startsWith(WriteProbes.REFUSED)) {
+                differing.add(thing);
                 found.add(thing
                         + (is.startsWith("#")
                                 ? " has another value"
@@ -161,6 +167,11 @@ public final class StoredState {
             }
         });
         return found;
+    }
+
+    /** Whether Consul's agent on a node has refused a write at the last comparison, which it had accepted before. */
+    public boolean refusesWrite(NodeSpec node) {
+        return differing.stream().anyMatch(thing -> thing.endsWith(WriteProbes.againAt(node)));
     }
 
     private Map<String, String> read() {

@@ -3,12 +3,15 @@ package io.nonet.trial.internal.change;
 import io.nonet.topology.internal.AgentChange.Difference;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,10 +29,14 @@ public final class Suspects {
             "HashiCorp's way has three stages: ACLs that allow everything, then the tokens, and then deny.",
             "consul encrypt \\S+ is added.*",
             "HashiCorp's way has three stages: the key with encrypt_verify_outgoing and encrypt_verify_incoming off, then the first on, and then both.",
+            "nomad server\\.encrypt \\S+ is added.*",
+            "Nomad has no stages for that: stop all servers, and then start them with the key.",
             "consul \\S*cert_file \\S+ is added.*",
             "HashiCorp's way has three stages: the certificates with verify_outgoing and verify_incoming off, then the first on, and then both.",
             "nomad tls\\.rpc \\S+ (= |from false to )true.*",
             "HashiCorp's way has two stages: TLS with rpc_upgrade_mode on all agents, and then without it.");
+
+    private static final Pattern PLACED = Pattern.compile("(.*) \\(([^()]*:\\d+)\\)");
 
     private static final Pattern ONLY_REPORTS = Pattern.compile("(telemetry|ui|ui_config)\\..*|log_level|enable_debug");
 
@@ -47,7 +54,9 @@ public final class Suspects {
             new Sign(
                     "tls|x509|certificate|https",
                     ".*(tls|verify_|ssl|_file|ca_path|auto_encrypt|ports.https|domain).*"),
-            new Sign("nxdomain|bad hostname|no such host|resolve", "(alt_)?domain|ports\\.dns|dns_config.*|acl.*"),
+            new Sign(
+                    "nxdomain|bad hostname|no such host|resolve|a query for|with no instance",
+                    "(alt_)?domain|ports\\.dns|dns_config.*|acl.*"),
             new Sign("is reserved by|name conflict|renam", "node_name"),
             new Sign("template", "client\\.template.*"),
             new Sign("connection refused", "ports.*|.*address|.*join|client\\.servers"),
@@ -104,9 +113,25 @@ public final class Suspects {
                         .map(way -> "\n" + way.getValue())
                         .findFirst()
                         .orElse("");
-        Map<String, String> byKey = new LinkedHashMap<>();
-        guilty.forEach(one -> byKey.putIfAbsent(one.agent() + " " + one.key(), one.words()));
-        return "The change: " + Phrases.some(List.copyOf(byKey.values())) + "." + limit + stages;
+        return "The change: " + Phrases.some(withAllPlaces(guilty)) + "." + limit + stages;
+    }
+
+    /** The same change in several files is told once, with the place in each. */
+    private static List<String> withAllPlaces(List<Difference> differences) {
+        Map<String, Set<String>> places = new LinkedHashMap<>();
+        for (Difference one : differences) {
+            Matcher placed = PLACED.matcher(one.words());
+            boolean hasPlace = placed.matches();
+            Set<String> own =
+                    places.computeIfAbsent(hasPlace ? placed.group(1) : one.words(), any -> new LinkedHashSet<>());
+            if (hasPlace) {
+                own.add(placed.group(2));
+            }
+        }
+        return places.entrySet().stream()
+                .map(one ->
+                        one.getKey() + (one.getValue().isEmpty() ? "" : " (" + String.join(", ", one.getValue()) + ")"))
+                .toList();
     }
 
     /** Whether a failure has the mark of a changed setting, which a busy host would not leave. */

@@ -7,6 +7,7 @@ import io.nonet.client.ApiRequest;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
 import java.util.Map;
 
 /**
@@ -23,13 +24,18 @@ record WriteProbes(Cluster cluster) {
     private static final int TOO_MANY = 429;
     private static final int LONGEST_ERROR = 150;
 
+    /** How the description of a write at one of Consul's agents ends. */
+    static String againAt(NodeSpec node) {
+        return AGAIN + " at " + node.name() + ",";
+    }
+
     /** Tries the write for the largest key. Each agent has its own limit. */
     void askConsul(String key, int size, Map<String, String> state) {
         Parallel.forEach(cluster.topology().nodes(Agent.CONSUL), node -> {
             ApiAnswer answer = send(
                     cluster.consul(node).api().put("/v1/kv/nonet/rehearsal").bytes(new byte[size]));
             if (answer.status() != TOO_MANY) {
-                state.put("Consul's key " + key + AGAIN + " at " + node.name() + ",", outcome(answer, true));
+                state.put("Consul's key " + key + againAt(node), outcome(answer, true));
             }
         });
     }

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.topology.Agent;
 import io.nonet.trial.internal.change.Lookups;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.round.Impact;
@@ -22,6 +21,7 @@ record BaselineRollout(Rehearsal rehearsal) implements DisturbanceAction {
         context.notes.tookEffect("the agents were restarted without the change, and each group was started anew");
         ChangeSteps steps = new ChangeSteps(context, rehearsal);
         new Restarts(context, steps, rehearsal, false).run();
+        rehearsal.recoversByItself = steps.failure().isEmpty() && steps.recovers();
         steps.startAnew();
         steps.failure().ifPresent(failure -> {
             throw new InconclusiveException(
@@ -29,13 +29,11 @@ record BaselineRollout(Rehearsal rehearsal) implements DisturbanceAction {
         });
         context.story.step("read what the cluster has stored", rehearsal.state::keepWhatLasts);
         rehearsal.usualFailures = ChangeOutage.soFar(context);
-        rehearsal.lookups = context.jobs.all.stream()
-                .flatMap(job -> job.model.servicesInConsul().stream())
-                .filter(service -> !service.hasVariableInName())
-                .map(service -> new Lookups(context.cluster, service.name()))
-                .reduce((earlier, later) -> later)
-                .filter(any -> rehearsal.made().stream().anyMatch(one -> one.agent() == Agent.CONSUL))
-                .filter(lookups -> lookups.failure().isEmpty());
+        rehearsal.lookups = context.story.step(
+                "look up the jobs' services",
+                () -> Lookups.working(
+                        context.cluster,
+                        context.jobs.all.stream().map(job -> job.model).toList()));
         rehearsal.errors.takeAsUsual(begin);
     }
 }

@@ -7,6 +7,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -36,26 +37,44 @@ record ChangeOutage(RoundContext context, Map<ServiceProbe, FailingTime> usual) 
                 .max(Comparator.comparing(one -> one.getValue().total()));
     }
 
-    /** Words if requests have failed for longer than the user accepts. */
+    /** A line for each service whose requests still fail, and then for each whose requests have failed for longer than the user accepts. */
     Optional<String> whyTooLong() {
-        return worst(soFar(context), context.limits.acceptableOutage()).map(found -> {
-            FailingTime time = found.getValue();
-            FailingTime before = usualOf(found.getKey());
-            return "Requests to service %s fail for %s with the change (%d of %d), and %s without it; --max-outage is %s.%s"
+        List<String> lines = context.setup.requestsSince(context.begin).stream()
+                .filter(some -> lasts(some.probe())
+                        || FailingTime.of(some).exceeds(usualOf(some.probe()), context.limits.acceptableOutage()))
+                .sorted(Comparator.comparing(some -> !lasts(some.probe())))
+                .filter(some -> !some.failed().isEmpty())
+                .map(this::words)
+                .toList();
+        return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines));
+    }
+
+    private boolean lasts(ServiceProbe probe) {
+        return context.notes.failing().containsKey(probe);
+    }
+
+    private String words(Requests requests) {
+        FailingTime time = FailingTime.of(requests);
+        FailingTime before = usualOf(requests.probe());
+        String without = before.failed() == 0 ? "never" : "for " + Phrases.seconds(before.total());
+        if (lasts(requests.probe())) {
+            return "Requests to service %s still fail with the change, after %s of failures (%d of %d). Without it they %s."
                     .formatted(
-                            found.getKey().service(),
+                            requests.probe().service(),
                             Phrases.seconds(time.total()),
                             time.failed(),
                             time.all(),
-                            before.failed() == 0 ? "never" : "for " + Phrases.seconds(before.total()),
-                            Phrases.seconds(context.limits.acceptableOutage()),
-                            context.setup.requestsSince(context.begin).stream()
-                                    .filter(some -> some.probe().equals(found.getKey()))
-                                    .flatMap(some -> some.failed().stream())
-                                    .reduce((earlier, later) -> later)
-                                    .map(last -> " The last one failed " + Requests.words(last) + ".")
-                                    .orElse(""));
-        });
+                            before.failed() == 0 ? "never fail" : "fail " + without);
+        }
+        return "Requests to service %s fail for %s with the change (%d of %d), and %s without it; --max-outage is %s. The last one failed %s."
+                .formatted(
+                        requests.probe().service(),
+                        Phrases.seconds(time.total()),
+                        time.failed(),
+                        time.all(),
+                        without,
+                        Phrases.seconds(context.limits.acceptableOutage()),
+                        Requests.words(requests.failed().getLast()));
     }
 
     /** When such an outage began, on the timeline. */
@@ -69,6 +88,10 @@ record ChangeOutage(RoundContext context, Map<ServiceProbe, FailingTime> usual) 
         Map<ServiceProbe, FailingTime> now = soFar(context);
         if (sum(now, FailingTime::all) == 0) {
             return "Longest outage: not measured, since no service got requests.";
+        }
+        if (!context.notes.failing().isEmpty()) {
+            return "Longest outage: it did not end (%d of %d requests had failed when Nonet stopped waiting)."
+                    .formatted(sum(now, FailingTime::failed), sum(now, FailingTime::all));
         }
         boolean failsAnyway = sum(usual, FailingTime::failed) > 0;
         return "Longest outage: %s (%d of %d requests failed%s)."

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.AgentRollout;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Snapshots;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * versions together with the snapshot from before, since no agent can be downgraded with its data.
  *
  * <p>Old files come back in the reverse order, and the cluster need not work until the last agent has them. It also removes the keyrings of
- * a new gossip key, and makes drained clients eligible.
+ * a new gossip key, and makes drained clients eligible. The result names each such step.
  */
 record ChangeRollback(Rehearsal rehearsal) implements DisturbanceAction {
     private static final String OF_SNAPSHOT =
@@ -44,12 +43,17 @@ record ChangeRollback(Rehearsal rehearsal) implements DisturbanceAction {
             bySnapshot(context, steps);
             context.jobs.all.forEach(job -> context.notes.saw(job, new JobObservation.Restored()));
         } else {
-            byFiles(context, steps);
+            byFiles(steps);
+            if (steps.failure().isEmpty() && !steps.recovers()) {
+                steps.needs("start every group anew");
+            }
         }
         steps.startAnew();
+        steps.lookUp();
         steps.compareState();
+        steps.failingRequests().forEach(context.notes::stillFails);
         TrialJob first = context.jobs.all.get(0);
-        context.jobs.all.forEach(job -> context.notes.saw(job, new JobObservation.FailsAnyway(rehearsal.failedBefore)));
+        rehearsal.noteWhatFailsAnyway(context);
         context.notes.saw(
                 first, new JobObservation.OutageOfWayBack(new ChangeOutage(context, rehearsal.usualFailures).words()));
         context.notes.saw(
@@ -62,7 +66,7 @@ record ChangeRollback(Rehearsal rehearsal) implements DisturbanceAction {
         }
     }
 
-    private void byFiles(RoundContext context, ChangeSteps steps) {
+    private void byFiles(ChangeSteps steps) {
         List<Rehearsal.Changed> lastFirst = new ArrayList<>(rehearsal.changed);
         Collections.reverse(lastFirst);
         boolean isBroken = rehearsal.failure.isPresent();
@@ -78,7 +82,7 @@ record ChangeRollback(Rehearsal rehearsal) implements DisturbanceAction {
                     () -> {
                         rehearsal.agents.prepare(node, agent, rehearsal.next, rehearsal.today);
                         if (dropsKey) {
-                            context.cluster.shell(node).run("rm -f " + AgentRollout.keyrings(agent));
+                            steps.deleteKeyrings(node, agent);
                         }
                         return isLast
                                 ? steps.restart(node, agent, false)
@@ -94,6 +98,8 @@ record ChangeRollback(Rehearsal rehearsal) implements DisturbanceAction {
     private void bySnapshot(RoundContext context, ChangeSteps steps) {
         Cluster cluster = context.cluster;
         Operator operator = Operator.on(cluster).forced();
+        steps.needs("delete the data of all agents");
+        steps.needs("restore a snapshot from before the upgrade");
         steps.take(
                 "start all agents with today's versions and without their data",
                 () -> unlessStuck(() -> {

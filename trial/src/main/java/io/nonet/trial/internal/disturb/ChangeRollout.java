@@ -11,10 +11,10 @@ import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentChange.Difference;
 import io.nonet.topology.internal.UpgradeRules;
 import io.nonet.trial.internal.change.KeptOnDisk;
-import io.nonet.trial.internal.change.Lookups;
 import io.nonet.trial.internal.change.StoredSetting;
 import io.nonet.trial.internal.change.Suspects;
 import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.JobObservation;
@@ -58,37 +58,36 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         context.notes.tookEffect("the agents got " + Phrases.some(rehearsal.change.differences(true)));
         prepare(context, steps);
         notRehearsed.addAll(new Restarts(context, steps, rehearsal, true).run());
-        if (outage.whyTooLong().isEmpty()) {
-            steps.startAnew();
+        if (rehearsal.recoversByItself) {
+            // New instances would hide what the change has done to those that run.
+            steps.take(COMPARE_REQUESTS, () -> whyOutage(context, steps, outage));
+            steps.take("check that the jobs are healthy as they are", () -> steps.whyUnhealthy(Waits.RECOVERY));
+        } else {
+            steps.needs("start every group anew, which the jobs also need after the same restarts without the change");
         }
-        steps.take(COMPARE_REQUESTS, outage::whyTooLong);
+        steps.startAnew();
+        steps.take(COMPARE_REQUESTS, () -> whyOutage(context, steps, outage));
+        steps.lookUp();
         steps.compareState();
         rehearsal.made().stream()
                 .flatMap(one -> StoredSetting.of(cluster, one).stream())
                 .forEach(setting -> steps.take(
                         "check that the servers use " + setting.change().key(), setting::whyIdle));
         rehearsal.made().stream()
-                .flatMap(one -> KeptOnDisk.of(rehearsal.today, one).stream())
+                .flatMap(one -> KeptOnDisk.of(rehearsal.today, rehearsal.next, one).stream())
                 .forEach(setting -> steps.take(
                         "check that the agents use " + setting.change().key(), () -> setting.whyIdle(cluster)));
+        if (steps.failure().filter(failure -> !isOutage(failure)).isPresent()) {
+            // Whichever step has failed, the result must tell whether the requests recover.
+            steps.failingRequests().forEach(context.notes::stillFails);
+        }
 
         TrialJob first = context.jobs.all.get(0);
         List<String> remarks =
                 new ArrayList<>(UpgradeRules.warnings(rehearsal.today.topology(), rehearsal.next.topology()));
         remarks.addAll(rehearsal.next.premises());
-        if (rehearsal.needsNomadFirst()) {
-            remarks.add(
-                    "Keep to this order: restart Nomad with its token, start every group anew, and only then restart Consul."
-                            + " Otherwise Consul may refuse the services that were registered without a token.");
-        }
-        if (steps.failure().isEmpty()) {
-            rehearsal
-                    .lookups
-                    .flatMap(Lookups::failure)
-                    .ifPresent(words -> remarks.add(words + " That worked before. Check who else looks it up."));
-        }
         remarks.add(outage.words());
-        context.jobs.all.forEach(job -> context.notes.saw(job, new JobObservation.FailsAnyway(rehearsal.failedBefore)));
+        rehearsal.noteWhatFailsAnyway(context);
         context.notes.saw(
                 first,
                 new JobObservation.ChangeMade(rehearsal.change.differences(true), notRehearsed, remarks, steps.taken));
@@ -102,8 +101,40 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         });
     }
 
+    private static boolean isOutage(JobObservation.StepFailed failure) {
+        return failure.step().equals(COMPARE_REQUESTS);
+    }
+
+    private static Optional<String> whyOutage(RoundContext context, ChangeSteps steps, ChangeOutage outage) {
+        steps.failingRequests().forEach(context.notes::stillFails);
+        return outage.whyTooLong();
+    }
+
+    /** Names what Nonet does besides the restarts. */
+    private void noteFurtherSteps(ChangeSteps steps) {
+        if (rehearsal.needsNomadFirst()) {
+            steps.needs(
+                    "keep to this order: restart Nomad with its token, start every group anew, and only then restart"
+                            + " Consul, which may otherwise refuse the services that were registered without a token");
+        }
+        for (Agent agent : Agent.values()) {
+            if (!rehearsal.today.hasAcls(agent) && rehearsal.next.hasAcls(agent)) {
+                steps.needs("bootstrap " + agent.title() + "'s ACLs as soon as its servers have them"
+                        + (agent == Agent.CONSUL
+                                        && !rehearsal.next.consulTokens().isEmpty()
+                                ? ", and create the tokens that the files name"
+                                : ""));
+            }
+        }
+    }
+
     private void prepare(RoundContext context, ChangeSteps steps) {
         Cluster cluster = context.cluster;
+        rehearsal
+                .change
+                .movedVolumes(rehearsal.work.all())
+                .ifPresent(words -> steps.take("compare the folders of the host volumes", () -> Optional.of(words)));
+        noteFurtherSteps(steps);
         if (rehearsal.isUpgrade()) {
             ClusterParts.of(cluster)
                     .provisioner()
@@ -136,19 +167,28 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
             return failure;
         }
         List<String> lines = new ArrayList<>(List.of(failure.problem()));
-        boolean isOutage = failure.step().equals(COMPARE_REQUESTS);
+        boolean isOutage = isOutage(failure);
         outage.whyTooLong().filter(any -> !isOutage).ifPresent(lines::add);
         // What agents have got only later cannot have caused an outage.
         long until = outage.begin().filter(any -> isOutage).orElse(Long.MAX_VALUE);
-        List<Agent> changed = rehearsal.changed.stream()
+        List<Agent> agents = rehearsal.changed.stream()
                 .filter(one -> one.nanos() <= until || one.equals(rehearsal.changed.get(0)))
                 .map(Rehearsal.Changed::agent)
                 .toList();
-        List<Difference> made = rehearsal.made().stream()
-                .filter(one -> changed.contains(one.agent()))
+        List<Rehearsal.Changed> changed = rehearsal.changed.stream()
+                .filter(one -> agents.contains(one.agent()))
                 .toList();
+        // Each agent has its own limit for a write.
+        List<Rehearsal.Changed> refusing = changed.stream()
+                .filter(one -> one.agent() == Agent.CONSUL && rehearsal.state.refusesWrite(one.node()))
+                .toList();
+        List<Difference> made = rehearsal.madeOn(refusing.isEmpty() ? changed : refusing);
         lines.addAll(rehearsal.errors.since(begin, made));
-        rehearsal.lookups.flatMap(Lookups::failure).ifPresent(lines::add);
+        rehearsal
+                .lookups
+                .underLoad()
+                .filter(any -> !failure.step().equals(ChangeSteps.LOOK_UP))
+                .ifPresent(lines::add);
         lines.add(Suspects.of(String.join("\n", lines), made));
         rehearsal
                 .next

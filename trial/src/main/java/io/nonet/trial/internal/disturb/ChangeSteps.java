@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.AgentRollout;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Readiness;
@@ -11,13 +12,16 @@ import io.nonet.cluster.internal.Operations;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import io.nonet.trial.internal.change.KeptOnDisk;
 import io.nonet.trial.internal.change.Suspects;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -26,8 +30,13 @@ import java.util.function.Supplier;
  * own. Not thread-safe.
  */
 final class ChangeSteps {
+    static final String LOOK_UP = "look up the jobs' services on each client";
+
     /** The time allowed for agents to register again, after which the state is whole. */
     private static final Duration TO_SETTLE = Duration.ofSeconds(15);
+
+    /** The time allowed for the jobs to work again by themselves. It covers the default delay of a restart. */
+    private static final Duration TO_RECOVER = Duration.ofSeconds(30);
 
     final List<String> taken = new ArrayList<>();
     private final RoundContext context;
@@ -61,6 +70,11 @@ final class ChangeSteps {
         });
     }
 
+    /** Makes it part of the result that the operator must do more than restart the agents. Safe to repeat. */
+    void needs(String instruction) {
+        context.notes.saw(context.jobs.all.getFirst(), new JobObservation.FurtherStep(instruction));
+    }
+
     Optional<JobObservation.StepFailed> failure() {
         return failure;
     }
@@ -74,6 +88,8 @@ final class ChangeSteps {
     Optional<String> restart(NodeSpec node, Agent agent, boolean areServersMixed) {
         Optional<String> problem = restartOnce(node, agent, areServersMixed);
         if (problem.filter(this::isUnrelated).isPresent()) {
+            needs("restart an agent a second time if the others lose it, as they did with " + agent.title() + " on "
+                    + node.name());
             problem = context.story.step(
                     "restart it once more, since the change does not explain this: " + problem.get(),
                     () -> restartOnce(node, agent, areServersMixed));
@@ -207,9 +223,53 @@ final class ChangeSteps {
             return;
         }
         for (NodeStub client : ineligible()) {
+            needs("make each client eligible after its restart, with nomad node eligibility -enable");
             run(
                     "make " + client.name() + " eligible",
                     () -> context.cluster.nomad().nodes().stopDrain(client.id(), true));
+        }
+    }
+
+    /** Deletes the keyrings of an agent that is to lose its gossip key. It would go on with the key in them. */
+    void deleteKeyrings(NodeSpec node, Agent agent) {
+        if (context.cluster
+                .shell(node)
+                .attempt("rm " + AgentRollout.keyrings(agent))
+                .succeeded()) {
+            needs("delete " + KeptOnDisk.keyrings(agent) + " before its restart");
+        }
+    }
+
+    /** Waits until the instances that run are healthy, which new ones would hide. Returns what they lack. */
+    Optional<String> whyUnhealthy(Duration limit) {
+        return context.waits.until(
+                "the jobs are healthy as they are",
+                context.limits.extend(limit),
+                () -> context.jobs.all.stream()
+                        .flatMap(
+                                job -> job
+                                        .shortcomings()
+                                        .map(("Job " + job.id() + " does not get healthy again: ")::concat)
+                                        .stream())
+                        .findFirst());
+    }
+
+    /** Whether the jobs soon work again without being started anew. */
+    boolean recovers() {
+        return whyUnhealthy(TO_RECOVER).isEmpty() && failingRequests().isEmpty();
+    }
+
+    /** Waits until requests succeed, and returns the probes whose requests do not. */
+    Map<ServiceProbe, String> failingRequests() {
+        return context.setup.awaitRequests("requests succeed again", context.limits.extend(TO_RECOVER), context.begin);
+    }
+
+    /** Each lookup that has worked without the change must work again. */
+    void lookUp() {
+        if (!rehearsal.lookups.isEmpty()) {
+            take(
+                    LOOK_UP,
+                    () -> context.waits.until("the lookups work as before", TO_RECOVER, rehearsal.lookups::failure));
         }
     }
 

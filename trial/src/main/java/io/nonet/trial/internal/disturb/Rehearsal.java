@@ -45,14 +45,17 @@ public final class Rehearsal implements AutoCloseable {
     /** The agents that have got the change, in that order. */
     final List<Changed> changed = new ArrayList<>();
 
-    /** The ids of the findings that the jobs have without any change. */
-    List<String> failedBefore = List.of();
+    /** The findings that each job has without any change, by its id. */
+    private Map<String, List<String>> failedBefore = Map.of();
+
+    /** Whether the jobs work again after the restarts without the change, before they are started anew. */
+    boolean recoversByItself;
 
     /** The requests that have failed in the round without the change. */
     Map<ServiceProbe, FailingTime> usualFailures = Map.of();
 
-    /** The lookups for a service of the jobs that all clients find without the change. */
-    Optional<Lookups> lookups = Optional.empty();
+    /** The lookups of the jobs' services that work without the change. */
+    Lookups lookups = new Lookups(List.of());
 
     /** The step of the change that has failed. */
     Optional<JobObservation.StepFailed> failure = Optional.empty();
@@ -135,10 +138,16 @@ public final class Rehearsal implements AutoCloseable {
         return new BaselineRollout(this);
     }
 
-    /** The round of the change, given the ids of the findings that the round without it has led to. */
-    public DisturbanceAction rollout(List<String> findings) {
-        failedBefore = List.copyOf(findings);
+    /** The round of the change, given the findings that each job has had in the round without it. */
+    public DisturbanceAction rollout(Map<String, List<String>> findings) {
+        failedBefore = Map.copyOf(findings);
         return new ChangeRollout(this);
+    }
+
+    /** Notes for each job what does not count against the change. */
+    void noteWhatFailsAnyway(RoundContext context) {
+        context.jobs.all.forEach(job ->
+                context.notes.saw(job, new JobObservation.FailsAnyway(failedBefore.getOrDefault(job.id(), List.of()))));
     }
 
     /** Empty if no agent has got the change. */
@@ -159,6 +168,15 @@ public final class Rehearsal implements AutoCloseable {
     /** The differences that the cluster gets. */
     List<Difference> made() {
         return made;
+    }
+
+    /** The differences that these agents have got, in their order. */
+    List<Difference> madeOn(List<Changed> some) {
+        return some.stream()
+                .flatMap(one -> change.agents().differences(today.topology(), one.node(), one.agent()).stream())
+                .filter(Difference::isRehearsed)
+                .distinct()
+                .toList();
     }
 
     /**

@@ -50,15 +50,24 @@ record Restarts(RoundContext context, ChangeSteps steps, Rehearsal rehearsal, bo
             NodeSpec node = system.inRollingOrder(left).get(0);
             left.remove(node);
             String where = agent.title() + " on " + node.name();
+            // The last stage of turning encryption off. Any earlier, the agent would lose the others.
+            boolean dropsKey = hasChange
+                    && agent == Agent.CONSUL
+                    && rehearsal.today.hasGossipKey(node, agent)
+                    && !rehearsal.next.hasGossipKey(node, agent)
+                    && rehearsal.today.gossipsInTheClear();
             String what = hasChange && isUpgrade
                     ? "upgrade " + where + " to "
                             + rehearsal.next.topology().versions().of(agent)
                     : "restart " + where + (hasChange ? " with the next files" : " without the change");
-            steps.take(what, () -> {
+            steps.take(what + (dropsKey ? ", and without the keyring in its data_dir" : ""), () -> {
                 if (hasChange) {
                     rehearsal.changed.add(new Rehearsal.Changed(
                             node, agent, context.cluster.timeline().nanos()));
                     rehearsal.agents.prepare(node, agent, rehearsal.today, rehearsal.next);
+                }
+                if (dropsKey) {
+                    steps.deleteKeyrings(node, agent);
                 }
                 return restart(node, agent, left.stream().anyMatch(other -> other.is(agent.servers())));
             });

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.ApiException;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
@@ -96,7 +97,7 @@ record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
                 .map(any -> "node_pool = \"all\"")
                 .orElse("");
         JobFile file = new JobFile(
-                "nonet-probe.nomad",
+                Origin.NONETS_OWN + "nonet-probe",
                 PROBE.formatted(
                         cluster.topology().datacenter(client),
                         next.datacenter(later),

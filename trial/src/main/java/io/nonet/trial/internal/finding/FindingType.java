@@ -112,7 +112,7 @@ public enum FindingType {
     UNSAFE_CHANGE(
             Gravity.LASTING,
             Accept.NO,
-            "A step of a rehearsal has failed: an agent would not start or did not come back, work could not start again, requests failed for longer than without the change, the stored state differs, or a setting had no effect.",
+            "A step of a rehearsal has failed: an agent would not start or did not come back, work could not start again, requests failed for longer than without the change, a service can no longer be looked up, a host volume has another folder, the stored state differs, or a setting had no effect.",
             "The text names the step, and the settings or versions that differ. Correct the change, and rehearse it again."),
     NO_WAY_BACK(
             Gravity.LASTING,
@@ -781,6 +781,11 @@ public enum FindingType {
             Accept.NO,
             "The text says what is lost by going back to the old versions, which needs the snapshot from before the upgrade.",
             "Save a snapshot just before you upgrade."),
+    FURTHER_STEP(
+            Gravity.SCOPE,
+            Accept.NO,
+            "A rehearsal has done more than give the agents their files and restart them. Its result holds only with this step.",
+            "Take this step in production, too."),
     RUNBOOK(
             Gravity.SCOPE,
             Accept.NO,

@@ -80,7 +80,7 @@ public sealed interface JobObservation {
     /** One of its steps has failed. They count from 1. */
     record StepFailed(int number, String step, String problem) implements JobObservation {
         public String words() {
-            return problem + "\nIt showed at step " + number + ": " + step + ".";
+            return problem + "\nIt showed at this step: " + step + ".";
         }
     }
 
@@ -88,13 +88,20 @@ public sealed interface JobObservation {
     record WentBack(Optional<String> loses, List<String> steps, Optional<StepFailed> failure)
             implements JobObservation {}
 
+    /**
+     * It has done more than give the agents their files and restart them, so an operator must do that as well.
+     *
+     * @param words an instruction, without a capital or a full stop
+     */
+    record FurtherStep(String words) implements JobObservation {}
+
     /** The agents' own words show that the change is behind its failed step. */
     record Evident() implements JobObservation {}
 
     /** The longest outage on the way back, compared with the same steps without the change. */
     record OutageOfWayBack(String words) implements JobObservation {}
 
-    /** The ids of the findings that the job has without the change. */
+    /** The findings that the job has without the change, each as its id and, if it has one, its group or service. */
     record FailsAnyway(List<String> findings) implements JobObservation {}
 
     /** The way back has emptied the clients, which no job is to blame for. */

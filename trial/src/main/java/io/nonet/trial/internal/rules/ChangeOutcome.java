@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.JobObservation;
@@ -52,12 +53,11 @@ final class ChangeOutcome implements Rule<JobFacts> {
                 report.add(FindingType.CHANGE, "Rehearsed: " + String.join(", ", seen.rehearsed()) + ".");
                 seen.warnings().forEach(warning -> report.add(FindingType.CHANGE, warning));
                 if (!seen.notRehearsed().isEmpty()) {
-                    report.add(
-                            FindingType.NOT_REHEARSED,
-                            "Not rehearsed: " + String.join(", ", seen.notRehearsed())
-                                    + ". Rehearse the change without that, and test it in another way.");
+                    report.add(FindingType.NOT_REHEARSED, PlannedChange.notRehearsed(seen.notRehearsed()));
                 }
                 report.add(FindingType.RUNBOOK, numbered(seen.steps()));
+            } else if (observation instanceof JobObservation.FurtherStep seen) {
+                report.add(FindingType.FURTHER_STEP, seen.words());
             } else if (observation instanceof JobObservation.OutageOfWayBack seen) {
                 report.add(FindingType.CHANGE, seen.words());
             } else if (observation instanceof JobObservation.WentBack seen) {

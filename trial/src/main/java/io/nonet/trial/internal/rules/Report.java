@@ -103,9 +103,19 @@ public final class Report {
         withoutAdvice.addAll(List.of(rules));
     }
 
-    /** No finding with one of these ids counts, whichever rule has it. */
+    /** No finding with one of these ids or {@linkplain #nameOf names} counts, whichever rule has it. */
     void disregard(List<String> ids) {
         disregarded.addAll(ids);
+    }
+
+    /** Returns the id of a finding with what it is about, such as {@code lost-files of group db}. */
+    public static String nameOf(Finding finding) {
+        return finding.id()
+                + finding.subject()
+                        .flatMap(subject -> subject.service()
+                                .map(" of service "::concat)
+                                .or(() -> subject.group().map(" of group "::concat)))
+                        .orElse("");
     }
 
     /** Says why the result is inconclusive. */
@@ -222,7 +232,8 @@ public final class Report {
 
     private Stream<Entry<Finding>> standing() {
         return findings.stream()
-                .filter(entry -> !disregarded.contains(entry.value().id()))
+                .filter(entry ->
+                        !disregarded.contains(entry.value().id()) && !disregarded.contains(nameOf(entry.value())))
                 .filter(entry -> !entry.isOf(superseded) && !excused.contains(entry.value()));
     }
 

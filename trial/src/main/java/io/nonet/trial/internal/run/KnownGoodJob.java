@@ -4,6 +4,7 @@ import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.trial.Disturbance;
@@ -196,7 +197,7 @@ public record KnownGoodJob(
                 .anyMatch(client -> client.client().pool().isPresent());
         String ofDocker = "image = \"" + IMAGE + "\"" + (inBridge ? "" : "\nports = [\"http\"]");
         return new JobFile(
-                name() + ".nomad",
+                Origin.NONETS_OWN + name(),
                 ShippedJobFiles.read("sound")
                         .hcl()
                         .replace("@name", name())

@@ -26,12 +26,15 @@ import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.rules.Report;
 import io.nonet.trial.internal.rules.WithoutRound;
 import io.nonet.trial.internal.verdict.Recovery;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -126,7 +129,6 @@ final class Rounds {
                         .map(words -> new Ending(Verdict.FAILED, words, FindingType.UNSAFE_CHANGE))
                         .orElse(ending));
         Selection.OF_CHANGE.forEach(queue::take);
-        place.begins(change);
         Optional<Played> before =
                 prepare(change, rehearsal.withoutChange(), inVain).flatMap(round -> play(round, inVain));
         if (before.filter(own -> !Recovery.areServing(own.record())).isPresent()) {
@@ -134,12 +136,17 @@ final class Rounds {
                     Verdict.INCONCLUSIVE,
                     "The jobs do not come back when they are started anew, even without the change."));
         } else if (before.isPresent()) {
-            List<String> known = before.get().verdicts().stream()
-                    .flatMap(one -> one.findings().stream())
-                    .filter(finding -> finding.kind().equals(Finding.FAILURE))
-                    .map(Finding::id)
-                    .distinct()
-                    .toList();
+            Map<String, List<String>> known = new HashMap<>();
+            for (JobTried one : before.get().verdicts()) {
+                known.put(
+                        one.details().orElseThrow().job(),
+                        one.findings().stream()
+                                .filter(finding -> finding.kind().equals(Finding.FAILURE))
+                                .map(Report::nameOf)
+                                .distinct()
+                                .toList());
+            }
+            place.begins(change);
             areBack = true;
             prepare(change, rehearsal.rollout(known), inVain)
                     .flatMap(round -> play(round, inVain))

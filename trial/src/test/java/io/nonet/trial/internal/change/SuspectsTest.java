@@ -42,6 +42,16 @@ class SuspectsTest {
     }
 
     @Test
+    void aSettingInSeveralFilesIsToldWithEachPlace() {
+        List<Difference> made = Stream.of("= 9 (server.hcl:3)", "= 9 (client.hcl:5)", "= 7 (edge.hcl:2)")
+                .map(how -> new Difference(Agent.CONSUL, "limits.kv_max_value_size", "", "size " + how, true))
+                .toList();
+
+        assertThat(Suspects.of("is refused with 413", made))
+                .contains("size = 9 (server.hcl:3, client.hcl:5)", "size = 7 (edge.hcl:2)");
+    }
+
+    @Test
     void withoutAnErrorWhatOnlyReportsIsNoSuspect() {
         assertThat(Suspects.of("Requests fail", changes("telemetry.disable_hostname", "client.template.wait.min")))
                 .contains("client.template.wait.min")

@@ -52,6 +52,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What disturbances record is judged from a round that was saved and read again. */
@@ -97,6 +98,7 @@ class ObservationRulesTest {
                         "failure no-way-back, note runbook"),
                 arguments(new JobObservation.OutageOfWayBack("Longest outage: none."), "note change"),
                 arguments(new JobObservation.FailsAnyway(List.of("writes-lost")), "note fails-anyway"),
+                arguments(new JobObservation.FurtherStep("delete the keyring"), "note further-step"),
                 arguments(new JobObservation.Restored(), ""),
                 arguments(new JobObservation.Evident(), ""),
                 arguments(new Shortened("words"), "note short-timers"),
@@ -137,6 +139,20 @@ class ObservationRulesTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "failed-requests of group g, false",
+        "failed-requests, false",
+        "failed-requests of service other, true",
+        "failed-requests of group other, true"
+    })
+    void whatFailsWithoutAChangeExcusesOnlyItsOwnGroup(String known, boolean fails) {
+        RoundRecord round =
+                round(new WithoutConsul(0, 3 * SECOND.toNanos()), new JobObservation.FailsAnyway(List.of(known)));
+
+        assertThat(RoundJudge.verdicts(round).get(0).has("failed-requests")).isEqualTo(fails);
+    }
+
     @Test
     void eachTypeOfObservationIsAmongThem() {
         assertThat(observations().<Class<?>>map(row -> row.get()[0].getClass()).distinct())
@@ -156,7 +172,7 @@ class ObservationRulesTest {
     }
 
     /** An outage in which one request has failed, after two seconds. */
-    private static RoundRecord round(JobObservation observation) {
+    private static RoundRecord round(JobObservation... observations) {
         Requests requests = new Requests(
                 ServiceProbe.ofChecks(List.of(GROUP)).get(0),
                 List.of(Requests.withoutInstance(2 * SECOND.toNanos())),
@@ -189,7 +205,7 @@ class ObservationRulesTest {
                         Substitutes.NONE,
                         List.of(),
                         List.of(),
-                        List.of(observation),
+                        List.of(observations),
                         NONE,
                         Duration.ZERO,
                         List.of(),
