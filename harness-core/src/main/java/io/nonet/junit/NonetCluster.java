@@ -126,7 +126,7 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
             record.timeline().addListener(new TestLog());
             settings.gradleWarning().ifPresent(new Story(record.timeline())::warn);
             clusters.lend(request, run);
-            TestGaps.describe(run.cluster().topology(), record.timeline());
+            TestGaps.describe(request.topology(), record.timeline());
             running = new Running(
                     run, use, tests, LateChecks.openForGaps(run.cluster().name()));
         } catch (RuntimeException | Error e) {

@@ -57,9 +57,6 @@ final class TestSession implements AutoCloseable {
         LateChecks checks = LateChecks.open(run.cluster().name());
         lateChecks = Optional.of(checks);
         start = run.timeline().nanos();
-        if (!isObserved) {
-            TestGaps.describe(run.cluster().topology(), run.timeline());
-        }
     }
 
     /** A scenario is about the versions that it runs on, and its jobs are Nonet's own. So only its notes count. */

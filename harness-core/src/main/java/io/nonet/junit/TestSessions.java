@@ -110,6 +110,9 @@ final class TestSessions {
             AnnotationSupport.findAnnotation(context.getTestClass(), Scenario.class)
                     .ifPresent(scenario -> ClusterRequest.requireVersions(scenario, topology));
             borrow(context, clusters, request, session);
+            if (observer(context) == null) {
+                TestGaps.describe(request.topology(), session.run.timeline());
+            }
             session.takeLateChecks();
             return session;
         } catch (RuntimeException | Error e) {

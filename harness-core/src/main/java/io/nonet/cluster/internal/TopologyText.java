@@ -23,6 +23,7 @@ import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.AllowList;
 import io.nonet.topology.internal.ConsulAccess;
+import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.topology.internal.WithheldSettings;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,13 @@ public final class TopologyText {
             label.put("client-disks", true);
         }
         TopologyParts.of(topology).like().ifPresent(like -> write(like, label.putObject("like")));
+        LeftOutSettings.unknown(topology)
+                .forEach(note -> label.withObjectProperty("like")
+                        .withArrayProperty("unknown-keys")
+                        .addObject()
+                        .put("agent", note.agent().name())
+                        .put("place", note.place())
+                        .put("key", note.key()));
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
         for (List<NodeSpec> earlier : TopologyParts.of(topology).earlierNodes()) {
@@ -108,7 +116,12 @@ public final class TopologyText {
                                         .toList(),
                                 profile.required("hcl").asText()))
                         .toList(),
-                List.of(),
+                valuesOf(json.path("unknown-keys"))
+                        .map(key -> AgentProfiles.Note.ofUnknownKey(
+                                Agent.valueOf(key.required("agent").asText()),
+                                key.required("place").asText(),
+                                key.required("key").asText()))
+                        .toList(),
                 WithheldSettings.NOTHING,
                 valuesOf(json.path("lacking-access"))
                         .map(name -> ConsulAccess.valueOf(name.asText()))

@@ -13,6 +13,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.internal.LeftOutSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,16 @@ class JobGapsTest {
         assertThat(gaps(group, asRunning(topology)))
                 .as("on the running cluster")
                 .hasSize(gaps);
+    }
+
+    @Test
+    void aRunningClusterStillKnowsWhatItsAgentsLack() throws IOException {
+        Topology topology = like("of_next_year = \"secret-three\"", "client { node_max_allocs = 2 }");
+
+        assertThat(LeftOutSettings.gaps(asRunning(topology)))
+                .satisfiesExactly(
+                        newer -> assertThat(newer).contains("client.node_max_allocs"),
+                        unknown -> assertThat(unknown).contains("of_next_year"));
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * each kind of agent, such as the Nomad servers. Profiles have no secrets and no addresses, so they can be stored with a running cluster.
  *
  * @param folder as the user has named it
- * @param notes what became of each setting; none for a running cluster
+ * @param notes what became of each setting; a running cluster has only those on unknown keys
  * @param withheld is not stored either
  * @param lackingAccess the ways into Consul that the files do not give; none if the files are not known
  */
@@ -81,6 +81,11 @@ public record AgentProfiles(
     public record Note(Outcome outcome, String place, String key, String detail, Agent agent, VersionRange versions) {
         Note(Outcome outcome, String place, String key, String detail) {
             this(outcome, place, key, detail, Agent.NOMAD, new VersionRange(""));
+        }
+
+        /** Returns the note on a key that {@link SettingTable} lacks. */
+        public static Note ofUnknownKey(Agent agent, String place, String key) {
+            return new Note(Outcome.LEFT_OUT, place, key, "unknown to Nonet", agent, new VersionRange(""));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.nonet.topology.internal;
 
 import io.nonet.topology.Agent;
-import io.nonet.topology.VersionRange;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
 import io.nonet.topology.internal.AgentSetting.Form;
@@ -125,8 +124,7 @@ final class HonouredSettings {
                             .takeWhile(name -> name.matches("[\\w.-]+") && !secrets.contains(name))
                             .toList())
                     .key();
-            remarks.notes.add(
-                    new Note(Outcome.LEFT_OUT, setting.place(), key, "unknown to Nonet", agent, new VersionRange("")));
+            remarks.notes.add(Note.ofUnknownKey(agent, setting.place(), key));
             return Optional.empty();
         }
         Row row = found.get();

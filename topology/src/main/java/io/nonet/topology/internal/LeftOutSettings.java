@@ -26,7 +26,9 @@ public final class LeftOutSettings {
      */
     public static List<String> gaps(Topology topology) {
         return TopologyParts.of(topology).like().stream()
-                .flatMap(like -> Stream.concat(ofOtherVersions(like, topology), unknown(like, topology)))
+                .flatMap(like -> Stream.concat(
+                        ofOtherVersions(like, topology),
+                        unknown(topology).stream().map(LeftOutSettings::gap)))
                 .distinct()
                 .map(MessageText::printable)
                 .toList();
@@ -79,9 +81,10 @@ public final class LeftOutSettings {
                 .orElse("Name your version, or remove the setting.");
     }
 
-    /** A version that is newer than the table accepts keys that the table lacks. */
-    private static Stream<String> unknown(AgentProfiles like, Topology topology) {
-        return like.notes().stream()
+    /** Returns the notes on keys that the table lacks, and that no other file gives the agents. A newer version may accept them. */
+    public static List<Note> unknown(Topology topology) {
+        return TopologyParts.of(topology).like().stream()
+                .flatMap(like -> like.notes().stream())
                 .filter(note ->
                         note.outcome() == Outcome.LEFT_OUT && topology.agents().contains(note.agent()))
                 .filter(note -> !note.key().matches("(telemetry|ui|ui_config)\\..*"))
@@ -89,10 +92,12 @@ public final class LeftOutSettings {
                         .filter(file -> file.agent() == note.agent())
                         .noneMatch(file ->
                                 new AgentSettings(ConfigurationReader.read(file.name(), file.text())).has(note.key())))
-                .map(note ->
-                        "The agents ran without %s (%s), which Nonet does not know. Give it to them in a file of --%s-config, or of configuration in the topology file."
-                                .formatted(
-                                        note.key(), note.place(), note.agent().label()));
+                .toList();
+    }
+
+    private static String gap(Note unknown) {
+        return "The agents ran without %s (%s), which Nonet does not know. Give it to them in a file of --%s-config, or of configuration in the topology file."
+                .formatted(unknown.key(), unknown.place(), unknown.agent().label());
     }
 
     /**

@@ -8,9 +8,12 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.reports.internal.html.Survival;
 import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.topology.Agent;
+import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -162,6 +165,12 @@ record NextCommand(TrialOutcome outcome, Diagnosis open, TryLine typed, boolean 
                                                         .map(name -> name + " ")
                                                         .orElse("")
                                                 + "GET /PATH'");
+                    case VERSION_NOT_NAMED ->
+                        typed.settings().has(ClusterChoice.CLUSTER)
+                                ? new Step("launch the cluster with the --nomad that you run, and try again", typed)
+                                : new Step(
+                                        "name the version that you run, such as",
+                                        typed.with(TopologyKeys.NOMAD, VersionFacts.newestRead(Agent.NOMAD)));
                     case POLLING_BALANCER ->
                         new Step("send the requests through Traefik", typed.with(TrialKeys.THROUGH, "traefik"));
                     default -> null;
