@@ -151,19 +151,16 @@ record NomadControl(Cluster cluster) implements AgentControl {
         }
         List<NodeStub> registered = cluster.nomad().nodes().list();
         List<String> drained = ClusterDirectory.of(cluster).readDrained();
-        return Parallel.map(
-                        topology.nomadClients(),
-                        client -> Stream.concat(
-                                        registrationProblems(topology, client, registered, drained).stream(),
-                                        consulProblem(client, registered).stream())
-                                .toList())
-                .stream()
-                .flatMap(List::stream)
-                .toList();
+        List<String> problems = new ArrayList<>();
+        for (NodeSpec client : topology.nomadClients()) {
+            problems.addAll(registrationProblems(topology, client, registered, drained));
+            consulProblem(client, registered).ifPresent(problems::add);
+        }
+        return problems;
     }
 
     /** Whether the servers know that a client has found its Consul agent. Until then they place no service of Consul's on it. */
-    Optional<String> consulProblem(NodeSpec client, List<NodeStub> registered) {
+    private Optional<String> consulProblem(NodeSpec client, List<NodeStub> registered) {
         boolean isMissing = client.runs(Agent.CONSUL)
                 && registered.stream()
                         .filter(node -> node.name().equals(client.name()) && node.isReady())

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.topology.Topology;
@@ -45,17 +46,26 @@ final class EngineSubstitutes {
         }
         EngineSubstitutes found = new EngineSubstitutes(job, topology);
         for (TaskBlock task : job.model().tasks()) {
-            if (task.driver().equals("docker")
-                    && found.editor.at(task.origin()).path("Config") instanceof ObjectNode config) {
-                blocks(config.path("logging")).forEach(logging -> found.tellOfLogDriver(task, logging));
-                found.shareNamedVolumes(config);
-                Stream.of("mount", "mounts")
-                        .flatMap(key -> blocks(config.path(key)))
-                        .forEach(found::shareMount);
+            if (task.driver().equals("docker")) {
+                found.change(task.name(), found.editor.at(task.origin()));
             }
+        }
+        for (ServiceBlock service : job.model().allServices()) {
+            JsonNode sidecar = found.editor.at(service.origin()).at("/Connect/SidecarTask");
+            service.proxy().ifPresent(proxy -> found.change(proxy.taskName(), sidecar));
         }
         Substitutes substitutes = new Substitutes(false, found.madeUp, found.notChecked).changing(VisibleText::of);
         return found.madeUp.isEmpty() ? job : job.with(found.needs, found.editor.spec(), substitutes);
+    }
+
+    private void change(String name, JsonNode task) {
+        if (task.path("Config") instanceof ObjectNode config) {
+            blocks(config.path("logging")).forEach(logging -> keepLogs(name, task, logging));
+            shareNamedVolumes(config);
+            Stream.of("mount", "mounts")
+                    .flatMap(key -> blocks(config.path(key)))
+                    .forEach(this::shareMount);
+        }
     }
 
     /** HCL makes a list of a block, and JSON may have it alone. */
@@ -81,7 +91,7 @@ final class EngineSubstitutes {
         return address.replaceFirst("^([\\w+]+:)?//([^/]*@)?", "").replaceFirst("(?s)^(\\[.*?]|[^:/]*).*", "$1");
     }
 
-    private void tellOfLogDriver(TaskBlock task, JsonNode logging) {
+    private void keepLogs(String name, JsonNode task, JsonNode logging) {
         String driver = option(logging, "type|driver").orElse("json-file");
         if (driver.matches("json-file|local|none")) {
             return;
@@ -95,9 +105,16 @@ final class EngineSubstitutes {
             reach = address.startsWith("unix") ? Reach.UNKNOWN : Egress.reach(topology, hostIn(address));
         }
         if (reach != Reach.OPEN) {
-            madeUp.add("Docker's log file in place of the log driver " + driver + " of task " + task.name()
+            madeUp.add("Docker's log file in place of the log driver " + driver + " of task " + name
                     + (reach == Reach.UNKNOWN ? ", unless its server is in the cluster or allowed" : ""));
             notChecked.add("the log driver " + driver + ": what the task does while its server is slow or down");
+        }
+        // With a log server, Nomad's own copy is often turned off. Here it would be the only one.
+        if (reach == Reach.OUTSIDE
+                && task.path("LogConfig") instanceof ObjectNode logs
+                && logs.path("Disabled").asBoolean()) {
+            logs.put("Disabled", false);
+            madeUp.add("Nomad's log files of task " + name + ", which the job has disabled");
         }
     }
 

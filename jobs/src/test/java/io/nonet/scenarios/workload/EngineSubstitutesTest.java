@@ -67,6 +67,18 @@ class EngineSubstitutesTest {
     }
 
     @Test
+    void aSidecarWithALogServerGetsBackNomadsLogs() {
+        JobSpec spec = TestingJob.job("""
+                {'Name': 'web', 'Services': [{'Name': 'www', 'Connect': {'SidecarService': {}, 'SidecarTask': {'LogConfig': {'Disabled': true},
+                  'Config': {'logging': [{'type': 'gelf', 'config': [{'gelf-address': 'udp://192.0.2.7:12201'}]}]}}}}]}""");
+
+        AdaptedJob job = AdaptedJob.of(new JobFile("my.nomad", ""), Topology.nineNodes(), _ -> spec);
+
+        assertThat(job.spec().json().findPath("Disabled").asText()).isEqualTo("false");
+        assertThat(job.substitutes().madeUp()).hasSize(2).allMatch(text -> text.contains("connect-proxy-www"));
+    }
+
+    @Test
     void anAllowedShareStays() {
         AdaptedJob job = adapted(
                 SHARE.formatted("{'options': [{'type': 'nfs', 'o': 'addr=192.0.2.7', 'device': ':/media'}]}"),
