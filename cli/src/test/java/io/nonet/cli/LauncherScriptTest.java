@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the script {@code nonet} with only the programs that macOS has, too, and with fakes for Docker, Maven and Java. */
 class LauncherScriptTest {
-    private static final String MAVEN = """
+    private static final String MAVEN_VERSION = "[ \"$1\" != -v ] || { echo Apache Maven 3.10.3; exit; }\n";
+    private static final String MAVEN = MAVEN_VERSION + """
             echo "mvn $*" >>"$CALLS"
             mkdir -p cli/target/lib && touch cli/target/nonet.jar cli/target/lib/one.jar cli/target/nonet.built
             """;
@@ -96,7 +97,7 @@ class LauncherScriptTest {
 
     @Test
     void launchesNothingWhenTheBuildIsInterrupted() throws Exception {
-        scripts.standIn("mvn", INTERRUPTED);
+        scripts.standIn("mvn", MAVEN_VERSION + INTERRUPTED);
         assertThat(nonet("up")).isEqualTo(130);
         assertThat(scripts.calls()).isEmpty();
     }
@@ -324,6 +325,64 @@ class LauncherScriptTest {
         scripts.script("mvnw", "#!/bin/bash\n" + MAVEN);
         assertThat(nonet("status")).isZero();
         assertThat(scripts.calls()).endsWith("java status");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.6.3, wrapper", "3.9.11, wrapper", "3.10.0, installed", "4.0.0, installed"})
+    void buildsWithTheWrapperIfTheBuildWouldRefuseTheInstalledMaven(String version, String chosen) throws Exception {
+        scripts.standIn("mvn", MAVEN.replace("3.10.3", version) + "echo installed >>\"$CALLS\"\n");
+        scripts.script("mvnw", "#!/bin/bash\n" + MAVEN + "echo wrapper >>\"$CALLS\"\n");
+        assertThat(nonet("status")).isZero();
+        assertThat(scripts.calls())
+                .filteredOn(List.of("installed", "wrapper")::contains)
+                .containsExactly(chosen);
+    }
+
+    /** Asks the real Java, which falls back to ASCII if any part of its locale is not installed. */
+    @ParameterizedTest
+    @CsvSource({
+        "LANG, C, ''",
+        "LC_ALL, POSIX, POSIX",
+        "TERM, dumb, ''",
+        "LC_TIME, xx_XX.UTF-8, ''",
+        "LC_ALL, de_DE.ISO-8859-1, de_DE.ISO-8859-1"
+    })
+    void javaReadsUtf8InEveryLocale(String variable, String value, String kept) throws Exception {
+        nonet("status");
+        scripts.standIn("java", """
+                echo "kept [$NONET_USER_LC_ALL]"
+                exec '%s/bin/java' -XshowSettings:properties -version
+                """.formatted(System.getProperty("java.home")));
+        assertThat(scripts.run(Map.of(variable, value), "nonet", "status")).isZero();
+        assertThat(scripts.said()).contains("sun.jnu.encoding = UTF-8", "kept [" + kept + "]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ~/nonet exec node-0 -- echo $city
+            ~/nonet try --secret kv/a/b=$city
+            NOMAD_VAR_city=$city ~/nonet up
+            mkdir $city; cd $city; ~/nonet up; code=$?; cd; rm -r $city; exit $code
+            """)
+    void passesOnUtf8AndRefusesWhatJavaWouldChange(String command) throws Exception {
+        scripts.script("utf8", "#!/bin/bash\ncd; city=$'K\\303\\266ln\\360\\237\\215\\272'\n" + command);
+        assertThat(scripts.run(Map.of(), "utf8")).as(scripts.said()).isZero();
+        scripts.forgetCalls();
+
+        scripts.script("latin1", "#!/bin/bash\ncd; city=$'K\\366ln'\n" + command);
+        assertThat(scripts.run(Map.of(), "latin1")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("UTF-8", "locale");
+        assertThat(scripts.calls()).isEmpty();
+    }
+
+    /** A checkout of another branch deletes a folder and makes it again. */
+    @ParameterizedTest
+    @CsvSource({"true", "mkdir ~/gone"})
+    void saysThatTheWorkingFolderIsGone(String afterwards) throws Exception {
+        scripts.script("lost", "#!/bin/bash\nmkdir ~/gone; cd ~/gone; rm -r ~/gone; " + afterwards + "; ~/nonet down");
+        assertThat(scripts.run(Map.of(), "lost")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("working folder");
+        assertThat(scripts.calls()).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.nonet.cli.internal.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.observe.internal.VisibleText;
+import io.nonet.pipeline.internal.host.UserShell;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -226,10 +227,11 @@ public final class Terminal {
     public static boolean browse(String address) {
         String program = System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open";
         try {
-            new ProcessBuilder(program, address)
+            ProcessBuilder browser = new ProcessBuilder(program, address)
                     .redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.DISCARD)
-                    .start();
+                    .redirectError(Redirect.DISCARD);
+            UserShell.restoreLocale(browser.environment());
+            browser.start();
             return true;
         } catch (IOException e) {
             return false;

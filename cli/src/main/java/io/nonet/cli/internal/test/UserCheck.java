@@ -39,6 +39,7 @@ public final class UserCheck implements JobCheck {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
                 .directory(context.workingDirectory().toFile())
                 .redirectInput(new File("/dev/null"));
+        UserShell.restoreLocale(shell.environment());
         // Each time: a machine of an earlier release has other ports after a restart.
         TargetAgents agents = TargetAgents.of(cluster, null);
         agents.connect(shell.environment(), cluster);

@@ -7,10 +7,22 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
-/** Ends a shell command of the user, and reads what it has printed. */
+/** Gives a shell command of the user its locale, ends it, and reads what it has printed. */
 public final class UserShell {
+    /** The script {@code nonet} sets {@code LC_ALL} for Java, and keeps the user's value in this variable; empty if there was none. */
+    public static final String USER_LOCALE = "NONET_USER_LC_ALL";
+
     private UserShell() {}
+
+    /** Undoes what the script {@code nonet} has done to the locale, in the environment of a program that is the user's. */
+    public static void restoreLocale(Map<String, String> environment) {
+        String own = environment.remove(USER_LOCALE);
+        if (own != null) {
+            environment.compute("LC_ALL", (_, _) -> own.isEmpty() ? null : own);
+        }
+    }
 
     /** Ends a shell and its child processes. */
     public static void stop(Process process) {

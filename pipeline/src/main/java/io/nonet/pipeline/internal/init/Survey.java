@@ -16,6 +16,7 @@ import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.Render;
@@ -44,7 +45,8 @@ import java.util.regex.Pattern;
 /** Examines the job files of a repository for {@code nonet init}, and renders those that are templates. */
 public final class Survey {
     /** All that a render command gets of the environment. Nobody has read the templates yet, and CI will not have the rest. */
-    private static final Pattern PASSED_ON = Pattern.compile("PATH|HOME|USER|TMPDIR|LANG|LC_\\w+");
+    private static final Pattern PASSED_ON =
+            Pattern.compile("PATH|HOME|USER|TMPDIR|LANG|LC_\\w+|" + UserShell.USER_LOCALE);
 
     private final Host host;
     private final Function<JobFile, DryRun> asItIs;

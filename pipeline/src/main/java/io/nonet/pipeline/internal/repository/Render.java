@@ -71,6 +71,7 @@ public final class Render {
                     .redirectError(errors.toFile());
             shell.environment().keySet().retainAll(environment.keySet());
             shell.environment().putAll(environment);
+            UserShell.restoreLocale(shell.environment());
             shell.environment().put("NONET_FILE", template);
             if (usesTerraform(command)) {
                 Path module = Files.createDirectory(outputs.path.resolve("module"));
