@@ -15,7 +15,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -106,7 +105,8 @@ public final class RunFolder {
                 .filter(line -> !Files.exists(runs.resolve(line.substring(1)), LinkOption.NOFOLLOW_LINKS))
                 .collect(Collectors.joining("\n", "", "\n"));
         try {
-            Files.writeString(runs.resolve(".gitignore"), ignored, StandardOpenOption.CREATE_NEW);
+            // An empty one would pass for the user's choice.
+            OwnerOnly.fill(Files.createFile(runs.resolve(".gitignore")), ignored.getBytes(UTF_8));
         } catch (FileAlreadyExistsException expected) {
             // That of an earlier run, or the user's.
         }
@@ -311,7 +311,7 @@ public final class RunFolder {
             links.create(temporary, name);
         } catch (UnsupportedOperationException | FileSystemException e) {
             // On Windows, only some users may create links.
-            Files.writeString(temporary, name + "\n");
+            OwnerOnly.fill(Files.createFile(temporary), (name + "\n").getBytes(UTF_8));
         }
         Files.move(temporary, latest.get(), StandardCopyOption.ATOMIC_MOVE);
     }

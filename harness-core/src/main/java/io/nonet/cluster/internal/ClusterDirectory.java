@@ -460,8 +460,6 @@ public record ClusterDirectory(Path path) {
     /** Replaces the certificates; keeps the records of faults and upgrades. */
     public void writeCertificates(Access access) {
         write(ca(), access.caCertificatePem().getBytes(UTF_8));
-        write(certificate(), access.operator().certificatePem().getBytes(UTF_8));
-        write(key(), access.operator().privateKeyPem().getBytes(UTF_8));
         try {
             if (Files.exists(versions())) {
                 // Otherwise they would seem to be those of an earlier cluster.
@@ -470,6 +468,9 @@ public record ClusterDirectory(Path path) {
         } catch (IOException e) {
             throw EnvironmentUnusableException.unwritable("write " + versions(), e);
         }
+        write(key(), access.operator().privateKeyPem().getBytes(UTF_8));
+        // Last: as long as the expired one is there, the next start renews all again.
+        write(certificate(), access.operator().certificatePem().getBytes(UTF_8));
     }
 
     /** Writes the certificate file for browsers and returns its path. */

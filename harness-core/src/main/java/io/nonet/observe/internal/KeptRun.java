@@ -7,9 +7,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,9 @@ public record KeptRun(Path folder) {
 
     public static final String FULL =
             "the record has reached its limit of " + MOST_COMMANDS + " commands or " + MOST_MEBIBYTES + " MiB";
+
+    public static final String INCOMPLETE =
+            "the record is incomplete: some commands could not be recorded in full, as on a full disk or at a power cut";
 
     public KeptRun {
         folder = folder.toAbsolutePath().normalize();
@@ -45,9 +50,36 @@ public record KeptRun(Path folder) {
         return folder.resolve("gathered.json");
     }
 
-    /** Returns its observations, at the times at which they happened. */
+    /** Returns its observations, at the times at which they happened, and a warning if the record {@linkplain #lacksCommands lacks commands}. */
     public List<TimedObservation<?>> gathered() {
-        return read(gatheredFile());
+        List<TimedObservation<?>> all = new ArrayList<>(read(gatheredFile()));
+        firstLoss().ifPresent(time -> all.add(new TimedObservation<>(time, 0, Observation.Step.warning(INCOMPLETE))));
+        return all;
+    }
+
+    /** Notes that a command, or part of it, could not be recorded. It takes only an empty file, for which a full disk still has room. */
+    public void markIncomplete() throws IOException {
+        if (!Files.exists(incomplete())) {
+            OwnerOnly.createFile(incomplete());
+        }
+    }
+
+    /** Not in the folder of the commands, which the disk may have had no room for. */
+    private Path incomplete() {
+        return folder.resolve("incomplete");
+    }
+
+    /** Whether commands are missing, or parts of them, for another reason than the {@linkplain #isFull size limit}. */
+    public boolean lacksCommands() {
+        return firstLoss().isPresent();
+    }
+
+    /** A power cut leaves no mark, but empty files. */
+    private Optional<Instant> firstLoss() {
+        return Stream.concat(Stream.of(incomplete().toFile()), commandFiles().stream())
+                .filter(file -> file.isFile() && file.length() == 0)
+                .map(file -> Instant.ofEpochMilli(file.lastModified()))
+                .min(Comparator.naturalOrder());
     }
 
     /** How many more bytes the commands may take; 0 if there is no room for another command. */

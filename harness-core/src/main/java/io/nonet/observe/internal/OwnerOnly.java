@@ -29,7 +29,7 @@ public final class OwnerOnly {
         Files.createDirectories(folder, permissions(folder, "rwx------"));
     }
 
-    /** Writes a file; replaces an existing one. */
+    /** Writes a file; replaces an existing one. If that fails, as on a full disk, no part of it stays. */
     public static void write(Path file, byte[] content) throws IOException {
         try {
             createFile(file);
@@ -37,7 +37,17 @@ public final class OwnerOnly {
             Files.delete(file);
             createFile(file);
         }
-        Files.write(file, content);
+        fill(file, content);
+    }
+
+    /** Writes to a file that the caller has just created, and deletes it if that fails. */
+    public static void fill(Path created, byte[] content) throws IOException {
+        try {
+            Files.write(created, content);
+        } catch (IOException e) {
+            Files.deleteIfExists(created);
+            throw e;
+        }
     }
 
     /**

@@ -55,7 +55,14 @@ final class ReplayReader {
         Topology topology = LaunchedTopology.read(run.folder())
                 .orElseThrow(() -> new WrongFileException("Cannot replay the run " + name
                         + ": it has no record of a kept cluster. Name a run of nonet up."));
-        return read(name, topology, run.commands(), KeptHistory.read(run.runFile()), run.isFull());
+        List<String> losses = new ArrayList<>();
+        if (run.lacksCommands()) {
+            losses.add("Not replayed: the commands that are missing, since " + KeptRun.INCOMPLETE + ".");
+        }
+        if (run.isFull()) {
+            losses.add("Not replayed: all commands after the record had reached its size limit.");
+        }
+        return read(name, topology, run.commands(), KeptHistory.read(run.runFile()), losses);
     }
 
     static Replay read(
@@ -63,12 +70,10 @@ final class ReplayReader {
             Topology topology,
             List<RecordedCommand> commands,
             List<TimedObservation<?>> history,
-            boolean isFull) {
+            List<String> losses) {
         ReplayReader reader = new ReplayReader(topology);
         commands.forEach(reader::add);
-        if (isFull) {
-            reader.omissions.add("Not replayed: all commands after the record had reached its size limit.");
-        }
+        reader.omissions.addAll(losses);
         if (reader.steps.isEmpty() && reader.omissions.isEmpty()) {
             throw new WrongFileException("Cannot replay the run " + name
                     + ": it has no job, fault, operation or nonet exec. Calls past Nonet are not recorded.");

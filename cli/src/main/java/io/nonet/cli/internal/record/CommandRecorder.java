@@ -244,6 +244,13 @@ public final class CommandRecorder {
     private void giveUp(Exception cause) {
         context.terminal().say("nonet: warning: this command is not recorded in full: " + FileErrors.reason(cause));
         close();
+        try {
+            if (run != null && !run.isFull()) {
+                run.markIncomplete();
+            }
+        } catch (IOException e) {
+            // The warning is all that can be done.
+        }
     }
 
     /** Records why the command fails. */

@@ -119,11 +119,15 @@ record Gathering(KeptRun run, Cluster cluster) {
         Instant now = cluster.timeline().instant();
         RunStarted started = RunFileReader.read(run.runFile()).started();
         Path next = Path.of(run.gatheredFile() + "." + UUID.randomUUID());
-        try (RunFile file = RunFile.create(next)) {
-            file.seen(new TimedObservation<>(now, 0, started));
-            changes.forEach(file::seen);
-            notes.forEach(note -> file.seen(new TimedObservation<>(now, 0, note)));
+        try {
+            try (RunFile file = RunFile.create(next)) {
+                file.seen(new TimedObservation<>(now, 0, started));
+                changes.forEach(file::seen);
+                notes.forEach(note -> file.seen(new TimedObservation<>(now, 0, note)));
+            }
+            Files.move(next, run.gatheredFile(), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(next);
         }
-        Files.move(next, run.gatheredFile(), StandardCopyOption.ATOMIC_MOVE);
     }
 }

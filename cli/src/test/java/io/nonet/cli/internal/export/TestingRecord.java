@@ -168,6 +168,6 @@ final class TestingRecord {
                         .map(seen -> new RecordedCommand(folder, new Observations(seen)))
                         .toList(),
                 history,
-                false);
+                List.of());
     }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.cli.TestingMachine;
 import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.export.Export;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Parallel;
@@ -21,6 +23,8 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.model.RunReader;
+import io.nonet.topology.Subnet;
+import io.nonet.topology.internal.Addresses;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -180,6 +184,39 @@ class CommandRecorderTest {
         assertThat(run.commands()).hasSize(1);
         assertThat(terminal.said()).contains(KeptRun.FULL);
         assertThat(RunReader.read(run.runFile()).ending().reason()).contains(KeptRun.FULL);
+    }
+
+    @Test
+    void aCommandThatFindsNoRoomIsNamedAsMissing() throws IOException {
+        // No folder can be made for the commands.
+        Files.createFile(run.commandsFolder());
+        start("pause consul-0").ended(0);
+        Files.delete(run.commandsFolder());
+        start("heal").ended(0);
+
+        assertIncomplete();
+    }
+
+    @Test
+    void aCommandThatAPowerCutHasEmptiedIsNamedAsMissing() throws IOException {
+        start("heal").ended(0);
+        assertThat(run.lacksCommands()).isFalse();
+        Files.createFile(run.commandsFolder().resolve("1-emptied.json"));
+
+        assertIncomplete();
+    }
+
+    private void assertIncomplete() {
+        assertThat(run.commands()).hasSize(1);
+        assertThat(ReportFormat.values())
+                .allSatisfy(format -> assertThat(format.text(RunReader.read(run.runFile())))
+                        .containsIgnoringCase(KeptRun.INCOMPLETE));
+        LaunchedTopology.write(
+                RunFolder.of(run.folder()),
+                cluster.topology(),
+                Addresses.assign(cluster.topology(), Subnet.parse("10.64.0.0/24")),
+                text -> text);
+        assertThat(Export.script(run.runFile()).notes()).anyMatch(note -> note.contains(KeptRun.INCOMPLETE));
     }
 
     @Test
