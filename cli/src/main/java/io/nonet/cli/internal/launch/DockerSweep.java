@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.launch;
 
+import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
@@ -51,7 +51,10 @@ record DockerSweep(Provisioner engine, Path workingDirectory, Clock clock) {
                 if (all || reason.isPresent()) {
                     stays.accept(Project.ownerOf(cluster) + " It stays.");
                 }
-            } else if (reason.isPresent() && isStopped(cluster)) {
+            } else if (reason.isPresent() && isKept(cluster)) {
+                stays.accept("Cluster " + cluster.name() + " stays with its data, although " + reason.get()
+                        + ". ./nonet start" + ClusterCommand.nameOption(cluster.name()) + " renews its certificates.");
+            } else if (reason.isPresent() && cluster.isStopped()) {
                 stays.accept("Cluster " + cluster.name() + " is stopped, so it stays with its data.");
             } else if (reason.isPresent()) {
                 found.add(removal(cluster, reason.get()));
@@ -95,10 +98,11 @@ record DockerSweep(Provisioner engine, Path workingDirectory, Clock clock) {
         return !lease.detached() && new Project(launchedIn).isPartOf(project);
     }
 
-    private static boolean isStopped(ProvisionedCluster cluster) {
+    /** Whether {@code nonet up} has launched it, so that it may have its user's data. */
+    private static boolean isKept(ProvisionedCluster cluster) {
         return cluster.complete()
                 && !cluster.machines().isEmpty()
-                && cluster.machines().stream().noneMatch(Machine::isUp);
+                && cluster.lease().filter(Lease::detached).isPresent();
     }
 
     private Leftover removal(ProvisionedCluster cluster, String reason) {

@@ -50,7 +50,7 @@ class DockerSweepTest {
     @Test
     void removesWhatNobodyUsesInThisProject() throws IOException {
         Files.createFile(here.resolve("build.gradle"));
-        add("expired", here, Is.EXPIRED);
+        add("expired", here, Is.EXPIRED, Is.OF_A_TEST, Is.OF_A_LIVE_PROCESS);
         add("interrupted", here, Is.INCOMPLETE);
         add("tested", Files.createDirectory(here.resolve("build")), Is.OF_A_TEST);
 
@@ -64,6 +64,16 @@ class DockerSweepTest {
         add("testing", here, Is.OF_A_TEST, Is.OF_A_LIVE_PROCESS);
 
         assertThat(sweep(Optional.empty(), false)).isEmpty();
+    }
+
+    @Test
+    void aClusterOfUpStaysAfterItsCertificatesHaveExpiredAndGoesOnlyWithAll() {
+        add("kept", here, Is.EXPIRED);
+
+        assertThat(sweep(Optional.empty(), false)).isEmpty();
+        assertThat(sweep(Optional.of("kept"), false)).isEmpty();
+        assertThat(stays).hasSize(2).allMatch(line -> line.contains("nonet start --name kept"));
+        assertThat(sweep(Optional.of("kept"), true)).containsExactly("kept");
     }
 
     @Test
