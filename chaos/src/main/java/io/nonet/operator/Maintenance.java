@@ -134,10 +134,14 @@ record Maintenance(Session session) {
         if (!up.isEmpty()) {
             session.listener().step("stopping " + Words.count(up.size(), "machine") + " ...");
         }
-        Parallel.forEach(up, this::stop);
-        // The container of a machine whose power was cut still runs.
-        Parallel.forEach(Machine.allOff(cluster()), Machine::powerOff);
-        result("Stopped cluster " + cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
+        // Half of a cluster would go on, and give up the other half's jobs and servers.
+        session.caller().indivisibly(() -> {
+            Parallel.forEach(up, this::stop);
+            // The container of a machine whose power was cut still runs.
+            Parallel.forEach(Machine.allOff(cluster()), Machine::powerOff);
+            result("Stopped cluster " + cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
+            return up;
+        });
     }
 
     private void stop(Machine machine) {

@@ -339,6 +339,17 @@ class MainTest {
     }
 
     @Test
+    void aDryRunOfUpChecksTheFileAndNamesTheNodesWithoutAnEngine() throws IOException {
+        Files.writeString(folder.resolve("nonet.yaml"), "layout: three\n");
+        assertThat(run("up", "--dry-run")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.said()).contains("node-0", "node-2");
+        assertThat(folder.resolve("runs")).doesNotExist();
+
+        Files.writeString(folder.resolve("nonet.yaml"), "layout: four\n");
+        assertThat(run("up", "--dry-run")).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
     void everySubcommandHasHelpWithExamples() {
         assertThat(run("scenario", "run", "--help")).isEqualTo(ExitCode.OK);
         assertThat(terminal.printed()).contains("Usage: nonet scenario run", "--cluster", "Examples:");

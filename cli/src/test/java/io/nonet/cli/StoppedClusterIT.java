@@ -1,9 +1,13 @@
 package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.docker.internal.DockerProvisioner;
 import java.io.IOException;
@@ -11,14 +15,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code nonet stop} and {@code nonet start}, on a real cluster of three nodes. */
+/** {@code nonet stop}, {@code nonet start} and {@code nonet down}, on small real clusters. */
 class StoppedClusterIT {
     private static final String NAME = "aside-" + UUID.randomUUID().toString().substring(0, 8);
+    private static final DockerProvisioner ENGINE = DockerProvisioner.connect();
 
     @TempDir
     private Path folder;
@@ -45,15 +53,20 @@ class StoppedClusterIT {
             TestingCommand status = start("status");
             assertThat(status.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(status.output()).content().contains("Start them with ./nonet start --name " + NAME);
-            TestingCommand exec = start("exec", "consul-0", "--", "true");
-            assertThat(exec.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(exec.said()).contains("see ./nonet status --name " + NAME);
-            TestingCommand env = start("env", "--node", "consul-0");
-            assertThat(env.exitCode()).isEqualTo(ExitCode.UNUSABLE);
-            assertThat(env.said()).contains("its machine is down");
-            TestingCommand torture = start("torture", "--for", "10s");
-            assertThat(torture.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(torture.said()).contains("Start them with ./nonet start --name " + NAME);
+            Files.writeString(folder.resolve("web.nomad"), "job \"web\" {}");
+            for (TestingCommand refused : List.of(
+                    start("exec", "consul-0", "--", "true"),
+                    start("env", "--node", "consul-0"),
+                    start("kill", "consul-0"),
+                    start("torture", "--for", "10s"),
+                    start("up", "--config", "small.yaml"),
+                    start("up", "--layout", "three", "web.nomad"))) {
+                assertThat(refused.exitCode()).as(refused.said()).isEqualTo(ExitCode.UNUSABLE);
+                assertThat(refused.said())
+                        .contains("nonet start --name " + NAME)
+                        .doesNotContain("nonet down");
+            }
+            assertThat(nonet("logs", "consul-0")).isEqualTo(ExitCode.OK);
 
             assertThat(nonet("start")).isEqualTo(ExitCode.OK);
             assertThat(nonet("status")).isEqualTo(ExitCode.OK);
@@ -65,6 +78,54 @@ class StoppedClusterIT {
         assertThat(folder.resolve("runs/latest/report.html"))
                 .content()
                 .contains("verdict v-recorded", "nonet stop", "kv get kept", "consul-0 leads, term 3");
+    }
+
+    @Test
+    void twoRemovalsAtOnceSucceedAndEndTheLaunch() throws Exception {
+        TestingCommand up = start("up", "--layout", "three");
+        try {
+            awaitCluster(found ->
+                    found.filter(cluster -> !cluster.machines().isEmpty()).isPresent());
+            Parallel.forEach(
+                    List.of(1, 2),
+                    _ -> assertThat(TestingNonet.run(
+                                    context(Clock.systemUTC(), TestingTerminal.plain()), "down", "--name", NAME))
+                            .isEqualTo(ExitCode.OK));
+
+            assertThat(up.exitCode()).as(up.said()).isEqualTo(ExitCode.UNUSABLE);
+            assertThat(up.said()).contains(NAME + " was removed");
+            assertThat(ENGINE.find(NAME)).isEmpty();
+        } finally {
+            up.end();
+            nonet("down");
+        }
+    }
+
+    @Test
+    void anInterruptedRemovalIsFinished() throws Exception {
+        try {
+            assertThat(nonet("up", "--layout", "single")).isEqualTo(ExitCode.OK);
+            TestingCommand down = start("down");
+            awaitCluster(found -> found.stream()
+                    .flatMap(cluster -> cluster.machines().stream())
+                    .noneMatch(Machine::isUp));
+            down.end();
+
+            assertThat(ENGINE.find(NAME)).isEmpty();
+            assertThat(folder.resolve(".nonet")).doesNotExist();
+        } finally {
+            nonet("down");
+        }
+    }
+
+    private static void awaitCluster(Predicate<Optional<ProvisionedCluster>> condition) {
+        await().pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> ENGINE.find(NAME), condition);
+    }
+
+    private CliContext context(Clock clock, TestingTerminal terminal) {
+        return new CliContext(terminal.terminal(), clock, folder, Map.of(), () -> ENGINE);
     }
 
     @Test
@@ -83,8 +144,8 @@ class StoppedClusterIT {
     private TestingTerminal fourDaysLater(int exitCode, String command) {
         TestingTerminal terminal = TestingTerminal.plain();
         Clock later = Clock.offset(Clock.systemUTC(), Duration.ofDays(4));
-        CliContext context = new CliContext(terminal.terminal(), later, folder, Map.of(), DockerProvisioner::connect);
-        assertThat(TestingNonet.run(context, command, "--name", NAME)).isEqualTo(exitCode);
+        assertThat(TestingNonet.run(context(later, terminal), command, "--name", NAME))
+                .isEqualTo(exitCode);
         return terminal;
     }
 

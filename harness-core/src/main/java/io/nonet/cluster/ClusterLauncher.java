@@ -14,6 +14,8 @@ import io.nonet.cluster.internal.Place;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.RecordedFault;
+import io.nonet.cluster.internal.RemovalWatch;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
@@ -95,13 +97,14 @@ public record ClusterLauncher(
         Addresses addresses = provisioner.reserve(topology, lease);
         CompletableFuture<ClusterSecrets> secrets =
                 issuer.thenApplyAsync(keys -> keys.issue(addresses), Thread::startVirtualThread);
+        RemovalWatch watch = new RemovalWatch(provisioner, topology.name(), run);
         try {
             if (onFailure.keep()) {
                 keep(topology.name());
             }
             timeline.record(new Observation.Phase("reserve", timeline.since(start)));
             long reserved = timeline.nanos();
-            List<Machine> machines = provisioner.launch(
+            List<Machine> machines = watch.during(() -> provisioner.launch(
                     topology,
                     addresses,
                     lease,
@@ -109,7 +112,7 @@ public record ClusterLauncher(
                     // of base64 to the script /usr/local/lib/nonet/machine in the image, which unpacks them.
                     node -> files(topology, node, addresses, secrets.join()),
                     node -> timeline.record(
-                            new Observation.NodeState(node.name(), Optional.empty(), Observation.State.STARTING)));
+                            new Observation.NodeState(node.name(), Optional.empty(), Observation.State.STARTING))));
             timeline.record(new Observation.Phase("machines", timeline.since(reserved)));
             if (!onFailure.keep()) {
                 directory.markTemporary();
@@ -125,8 +128,10 @@ public record ClusterLauncher(
             recordPlace(topology, directory, timeline);
             Cluster cluster = new ClusterParts(topology, provisioner, machines, directory, timeline, onClose).cluster();
             try {
-                new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
-                SettingsCheck.run(cluster);
+                watch.during(() -> {
+                    new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
+                    SettingsCheck.run(cluster);
+                });
             } catch (NotReadyException | MachineException e) {
                 onFailure.failed(cluster, e);
                 throw e;
@@ -137,9 +142,14 @@ public record ClusterLauncher(
             }
             return cluster;
         } catch (RuntimeException | Error e) {
-            if (!onFailure.keep()) {
+            if (!onFailure.keep() || watch.hasSeenRemoval()) {
                 try {
-                    Waiting.uninterruptibly(() -> destroy(topology.name(), directory));
+                    Waiting.uninterruptibly(() -> {
+                        // After nonet down, another launch may have taken the name and the folder.
+                        if (!watch.isReplaced()) {
+                            destroy(topology.name(), directory);
+                        }
+                    });
                 } catch (RuntimeException leftover) {
                     e.addSuppressed(leftover);
                 }
@@ -203,7 +213,7 @@ public record ClusterLauncher(
     /**
      * Connects to a running cluster by its name; closing the result does not remove it.
      *
-     * @throws EnvironmentUnusableException if there is none, it is incomplete, or its certificates are missing
+     * @throws EnvironmentUnusableException if there is none, it is incomplete or stopped, or its certificates are missing
      */
     public Cluster attach(String name, Timeline timeline) {
         return attach(find(name), timeline);
@@ -212,6 +222,7 @@ public record ClusterLauncher(
     /** Like {@link #attach(String, Timeline)}, for a cluster that was {@linkplain #find found} before. */
     public Cluster attach(ProvisionedCluster found, Timeline timeline) {
         Topology topology = found.topology().orElseThrow(() -> incomplete(found.name()));
+        requireNotStopped(found);
         if (found.complete()
                 && provisioner.nodes().isPresent()
                 && !found.machines().isEmpty()) {
@@ -225,7 +236,7 @@ public record ClusterLauncher(
                                         + " is gone.",
                                 "nonet node replace " + node.name() + " --name " + found.name()
                                         + " makes a new one; nonet down --name " + found.name()
-                                        + " removes what is left of the cluster.");
+                                        + " removes what is left of the cluster, with its data.");
                     });
         }
         if (!found.complete() || found.machines().size() < topology.nodes().size()) {
@@ -234,6 +245,28 @@ public record ClusterLauncher(
         // Fails now if the certificates are missing, not at the first call to an agent.
         directory(found).read();
         return open(found, timeline);
+    }
+
+    /**
+     * Refuses a cluster in Docker whose machines are all off, unless faults keep each of them off. Droplets that seem off may only be busy.
+     *
+     * @throws EnvironmentUnusableException that names {@code nonet start}
+     */
+    public void requireNotStopped(ProvisionedCluster found) {
+        if (isShared() && found.isStopped() && !isOffByFaults(found)) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + found.name() + " is stopped: all its machines are off, as after a reboot.",
+                    "nonet start --name " + found.name() + " brings it back with its data.");
+        }
+    }
+
+    private boolean isOffByFaults(ProvisionedCluster found) {
+        List<String> cut = directory(found).readFaults().stream()
+                .filter(fault -> fault.type().equals("machine"))
+                .map(RecordedFault::node)
+                .toList();
+        return found.machines().stream()
+                .allMatch(machine -> cut.contains(machine.node().name()));
     }
 
     /**
@@ -325,7 +358,8 @@ public record ClusterLauncher(
                     "Cluster " + found.name()
                             + (found.machines().stream().anyMatch(Machine::isUp) ? " runs" : " is stopped")
                             + ", but its folder " + files + " is gone, with its keys and its list of faults.",
-                    "Put the folder back, or remove the cluster: nonet down --name " + found.name() + ".");
+                    "Put the folder back. If it is lost, remove the cluster and its data: nonet down --name "
+                            + found.name() + ".");
         }
         return found;
     }
@@ -347,6 +381,7 @@ public record ClusterLauncher(
         return new EnvironmentUnusableException(
                 "Cluster " + name
                         + " is incomplete: its launch is in progress or was interrupted, or parts of it were removed.",
-                "nonet down --name " + name + " removes what is left of it.");
+                "If a launch is in progress, wait for it. Otherwise nonet down --name " + name
+                        + " removes what is left.");
     }
 }

@@ -224,7 +224,7 @@ final class ClusterReset {
             super(
                     "The state of cluster " + cluster + " " + problem
                             + "\n  What to do: If you launched the cluster yourself, run nonet heal --name " + cluster
-                            + ", or replace it with nonet down and nonet up. Then try again.",
+                            + ", and try again. If that does not help, launch a second one with another --name.",
                     cause);
         }
 

@@ -95,6 +95,9 @@ public final class StatusCheck {
                 && Machine.all(cluster).size() == nodes.size()
                 && nodes.stream().allMatch(node -> node.silence().isEmpty())) {
             problems.add("All its machines are down. Start them with ./nonet start" + nameOption + ".");
+        } else if (isComplete && Machine.all(cluster).isEmpty()) {
+            problems.add("All its machines are gone, as after a removal that did not finish. ./nonet down" + nameOption
+                    + " removes the rest.");
         } else {
             problems.addAll(machineProblems(nodes));
         }
@@ -105,7 +108,11 @@ public final class StatusCheck {
         }
         Operations.of(cluster).unfinished().forEach(operation -> problems.add(problem(operation)));
         if (!problems.isEmpty() && hasCertificate) {
-            advice(allAnswer).ifPresent(problems::add);
+            boolean isPartlyOff = isComplete
+                    && !up.isEmpty()
+                    && up.size() < Machine.all(cluster).size()
+                    && nodes.stream().allMatch(node -> node.silence().isEmpty());
+            advice(allAnswer, isPartlyOff).ifPresent(problems::add);
         }
         Map<Agent, List<String>> voters = new EnumMap<>(Agent.class);
         votes.forEach((agent, own) -> voters.put(agent, own.voters()));
@@ -222,11 +229,14 @@ public final class StatusCheck {
                         + (operation.isHarmless() ? ", or with ./nonet heal" + nameOption : "") + ".";
     }
 
-    private Optional<String> advice(boolean allAnswer) {
+    private Optional<String> advice(boolean allAnswer, boolean isPartlyOff) {
         int active = FaultInjector.on(cluster).active().size();
         if (active > 0) {
             return Optional.of(active + (active == 1 ? " active fault" : " active faults") + "; see ./nonet faults"
                     + nameOption + ".");
+        }
+        if (isPartlyOff) {
+            return Optional.of("./nonet start" + nameOption + " starts the machines that are off.");
         }
         return allAnswer && Readiness.of(cluster).needsJoin()
                 ? Optional.of("Gossip may not fix this by itself. ./nonet heal --wait" + nameOption

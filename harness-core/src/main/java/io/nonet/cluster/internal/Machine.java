@@ -36,7 +36,8 @@ public interface Machine {
         return find(cluster, cluster.topology().node(node))
                 .orElseThrow(() -> new MachineException(
                         node,
-                        "its machine no longer exists; remove the rest with nonet down --name " + cluster.name()));
+                        "its machine no longer exists; nonet node replace " + node + " --name " + cluster.name()
+                                + " makes a new one"));
     }
 
     static Machine of(Cluster cluster, NodeSpec node) {

@@ -22,6 +22,11 @@ public record ProvisionedCluster(
         machines = List.copyOf(machines);
     }
 
+    /** Whether its launch was finished and all its machines are off, as after {@code nonet stop} or a reboot. Asks the machines. */
+    public boolean isStopped() {
+        return complete && !machines.isEmpty() && machines.stream().noneMatch(Machine::isUp);
+    }
+
     /**
      * The topology with the versions that the nodes run now, after upgrades; empty if {@link #topology} is.
      *

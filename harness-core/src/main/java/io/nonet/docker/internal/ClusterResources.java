@@ -18,6 +18,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** The containers, volumes and networks of one cluster. They are found by their labels. */
 record ClusterResources(
@@ -34,6 +36,9 @@ record ClusterResources(
     private static final int ROUNDS = 5;
     /** How many containers to remove at a time. Docker 20.10 can deadlock when many leave a network at once; more are not faster. */
     private static final int PARALLEL = 3;
+
+    /** How long another process may take to remove a container. */
+    private static final Duration OTHER_REMOVAL = Duration.ofSeconds(30);
 
     private static final int CGROUPS_SECONDS = 20;
     /** {@code $0} is the cluster. {@code $1} is the number of seconds to wait for killed processes to leave their cgroups. */
@@ -206,12 +211,19 @@ record ClusterResources(
     /** Removes a cluster and returns the number of removed resources. */
     static int destroy(DockerClient docker, String cluster) {
         int removed = 0;
-        for (int round = 0; round < ROUNDS; round++) {
-            int now = find(docker, cluster).removeAll(docker);
-            if (now == 0) {
+        for (int round = 1; round <= ROUNDS; round++) {
+            ClusterResources now = find(docker, cluster);
+            if (now.count() == 0) {
                 return removed;
             }
-            removed += now;
+            try {
+                removed += now.removeAll(docker);
+            } catch (EnvironmentUnusableException e) {
+                // A launch may have given a volume or the network to a new container since.
+                if (round == ROUNDS || now.mayHaveHostCgroups()) {
+                    throw e;
+                }
+            }
         }
         throw new EnvironmentUnusableException(
                 "New containers of cluster " + cluster + " keep appearing while it is being removed.",
@@ -223,8 +235,10 @@ record ClusterResources(
         boolean hostCgroups = mayHaveHostCgroups();
         Optional<String> image = hostCgroups ? helperImage(docker) : Optional.empty();
         List<StoreVolume> emptyStores = StoreVolume.emptyIn(docker, containers);
-        Waiting.uninterruptibly(() ->
-                Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId())));
+        Waiting.uninterruptibly(() -> {
+            Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId()));
+            awaitContainersGone(docker);
+        });
         emptyStores.forEach(store -> store.remove(docker));
         image.ifPresent(id -> removeHostCgroups(docker, id));
         // If this is killed, the mark must still be there for the next launch.
@@ -239,6 +253,25 @@ record ClusterResources(
             throw cgroupsLeft("may be left, but there is no image to check this with; look in");
         }
         return count();
+    }
+
+    /** A container that another process is removing still holds its volumes and its network. */
+    private void awaitContainersGone(DockerClient docker) {
+        if (containers.isEmpty()) {
+            return;
+        }
+        List<String> ids = containers.stream().map(Container::getId).toList();
+        try {
+            Waiting.await("the containers of cluster " + cluster + " are gone")
+                    .atMost(OTHER_REMOVAL)
+                    .until(() -> docker.listContainersCmd()
+                            .withShowAll(true)
+                            .withIdFilter(ids)
+                            .exec()
+                            .isEmpty());
+        } catch (ConditionTimeoutException | DockerException e) {
+            // The engine then refuses to remove what they use, and says why.
+        }
     }
 
     /**

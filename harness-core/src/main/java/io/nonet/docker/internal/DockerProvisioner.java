@@ -326,13 +326,25 @@ public final class DockerProvisioner implements Provisioner {
         if (holder.flatMap(project::own).isPresent()) {
             return new EnvironmentUnusableException(
                     problem + " by a cluster of this project.",
-                    "Choose another with --name, or remove that cluster: nonet down --name " + cluster + ".",
+                    adviceOn(holder.orElseThrow()) + " For a second cluster, choose another name with --name.",
                     cause);
         }
         return new EnvironmentUnusableException(
                 problem + holder.map(other -> ". " + Project.ownerOf(other)).orElse(" by a network of the engine."),
                 "Choose another with --name.",
                 cause);
+    }
+
+    /** Only a cluster that can hold no data is for {@code nonet down}. */
+    private static String adviceOn(ProvisionedCluster own) {
+        String name = " --name " + own.name();
+        if (!own.complete() || own.machines().isEmpty()) {
+            return "Its launch or its removal has not finished. If neither is in progress, nonet down" + name
+                    + " removes what is left.";
+        }
+        return own.isStopped()
+                ? "It is stopped, and nonet start" + name + " brings it back with its data."
+                : "It runs already, and nonet status" + name + " shows it.";
     }
 
     private static EnvironmentUnusableException subnetInUse(Subnet subnet, String other) {

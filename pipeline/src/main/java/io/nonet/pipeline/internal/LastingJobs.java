@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Parses the jobs of {@code nonet up}, fits the cluster to them and starts them, so that they keep running. That is the first half of the
@@ -143,8 +144,12 @@ public final class LastingJobs {
      */
     public List<Outcome> start(Cluster cluster, Optional<RunFolder> run) {
         Topology topology = cluster.topology();
-        List<AdaptedJob> jobs = new ArrayList<>(
-                Parallel.map(startable(), file -> AdaptedJob.of(file, topology, one -> one.parse(cluster))));
+        // Each file takes a process of Nomad's on one node.
+        List<AdaptedJob> jobs = new ArrayList<>(startable().stream()
+                .gather(Gatherers.windowFixed(Parser.AT_ONCE))
+                .flatMap(some ->
+                        Parallel.map(some, file -> AdaptedJob.of(file, topology, one -> one.parse(cluster))).stream())
+                .toList());
         requireDistinct(jobs);
         leaveOut(jobs, job -> fitting.running(topology, new ParsedJobs(List.of(job), List.of())));
         Set<String> keys = new HashSet<>();

@@ -5,8 +5,10 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.CacheFolder;
+import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.RemovalWatch;
 import io.nonet.digitalocean.internal.DropletPlace;
 import io.nonet.digitalocean.internal.DropletProvisioner;
 import io.nonet.digitalocean.internal.api.ApiAccess;
@@ -120,9 +122,17 @@ public record CliContext(
     /**
      * Connects to a cluster, of which machines may be off or gone.
      *
-     * @throws io.nonet.cluster.EnvironmentUnusableException if there is none, or if its topology is unknown
+     * @throws io.nonet.cluster.EnvironmentUnusableException if there is none, it is stopped, or its topology is unknown
      */
     public Cluster open(String cluster) {
+        ClusterLauncher launcher = launcherOf(cluster);
+        ProvisionedCluster found = launcher.find(cluster);
+        launcher.requireNotStopped(found);
+        return connected(found, launcher.open(found, Timeline.start(clock)));
+    }
+
+    /** Like {@link #open}, but the cluster may be stopped. */
+    public Cluster openEvenIfStopped(String cluster) {
         ClusterLauncher launcher = launcherOf(cluster);
         ProvisionedCluster found = launcher.find(cluster);
         return connected(found, launcher.open(found, Timeline.start(clock)));
@@ -131,7 +141,7 @@ public record CliContext(
     /**
      * Connects to a cluster that is complete.
      *
-     * @throws EnvironmentUnusableException if there is none, it is incomplete, or its certificates have expired
+     * @throws EnvironmentUnusableException if there is none, it is incomplete or stopped, or its certificates have expired
      */
     public Cluster attach(String cluster) {
         return attach(cluster, Timeline.start(clock));
@@ -146,16 +156,36 @@ public record CliContext(
     /**
      * Connects to a cluster whose launch has ended, of which machines may be gone.
      *
-     * @throws EnvironmentUnusableException if there is none, or its certificates have expired
+     * @throws EnvironmentUnusableException if there is none, it is stopped, or its certificates have expired
      */
     public Cluster openUnexpired(String cluster) {
         ProvisionedCluster found = findUnexpired(cluster);
+        launcherOf(cluster).requireNotStopped(found);
+        return openLaunched(cluster, found);
+    }
+
+    /** Like {@link #openUnexpired}, for a command that starts the machines. */
+    public Cluster openToStart(String cluster) {
+        return openLaunched(cluster, findUnexpired(cluster));
+    }
+
+    private Cluster openLaunched(String cluster, ProvisionedCluster found) {
         Timeline timeline = Timeline.start(clock);
         return connected(
                 found,
                 found.complete()
                         ? launcherOf(cluster).open(found, timeline)
                         : launcherOf(cluster).attach(found, timeline));
+    }
+
+    /** A watch that ends this command's work on a cluster if another command removes it. */
+    public RemovalWatch watch(String cluster) {
+        ClusterLauncher launcher = launcherOf(cluster);
+        ProvisionedCluster found = launcher.find(cluster);
+        return new RemovalWatch(
+                launcher.provisioner(),
+                found.name(),
+                found.lease().map(Lease::run).orElse(""));
     }
 
     private Cluster connected(ProvisionedCluster found, Cluster cluster) {
@@ -169,7 +199,7 @@ public record CliContext(
         found.lease().filter(lease -> lease.hasExpired(now)).ifPresent(lease -> {
             throw new EnvironmentUnusableException(
                     "The certificates of cluster " + cluster + " " + HumanText.expiry(lease.expires(), now) + ".",
-                    "./nonet start" + ClusterCommand.nameOption(cluster) + " renews them.");
+                    "./nonet start" + ClusterCommand.nameOption(cluster) + " renews them, and keeps its data.");
         });
         return found;
     }

@@ -38,7 +38,7 @@ public final class HealCommand extends OperatorCommand {
     @Override
     protected Cluster connect() {
         // An operation that is unfinished may have to give a node its machine.
-        return noRepair.applyTo(ids.isEmpty() ? context.openUnexpired(name()) : super.connect());
+        return noRepair.applyTo(ids.isEmpty() ? context.openToStart(name()) : super.connect());
     }
 
     @Override

@@ -25,7 +25,7 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
         cluster.timeline().addListener(new StepPrinter(terminal::say, false));
         Map<String, URI> addresses = addresses(cluster);
         try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster))) {
-            run(cluster, Operator.on(cluster).reportingTo(new Printer(handler)));
+            context.watch(name()).during(() -> run(cluster, Operator.on(cluster).reportingTo(new Printer(handler))));
         }
         sayNewPorts(addresses, cluster);
         return finished(cluster);

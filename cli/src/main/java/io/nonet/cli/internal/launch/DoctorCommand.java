@@ -68,8 +68,7 @@ public final class DoctorCommand extends ClusterCommand {
             return new Finding(
                     "name",
                     Kind.NOTE,
-                    "%s is in use; see nonet status%2$s, or remove it with nonet down%2$s"
-                            .formatted(name, ClusterCommand.nameOption(name)));
+                    "%s is in use; see nonet status%s".formatted(name, ClusterCommand.nameOption(name)));
         }
         return engine.find(name)
                 .map(other -> new Finding(

@@ -19,6 +19,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Place;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.RemovalWatch;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.docker.internal.DockerProvisioner;
@@ -114,7 +115,7 @@ public record Launch(
                 interruptible.handler.blockIfEnding();
                 Verdict verdict = e instanceof Judged judged ? judged.verdict() : Verdict.FAILED;
                 finish(interruptible.record, verdict, String.valueOf(e.getMessage()), context.terminal());
-                if (interruptible.reserved) {
+                if (interruptible.reserved && !interruptible.isReplaced()) {
                     sayKept();
                 }
                 if (!interruptible.hasBegun) {
@@ -234,6 +235,12 @@ public record Launch(
                 message.cancel();
             }
             finish(record, Verdict.INCONCLUSIVE, "interrupted", terminal);
+        }
+
+        boolean isReplaced() {
+            return new RemovalWatch(
+                            provisioner, topology.name(), record.folder().runId())
+                    .isReplaced();
         }
 
         /** Returns a message that says whether the cluster was removed. */

@@ -12,6 +12,7 @@ import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class PowerCommands {
 
         @Override
         protected Cluster connect() {
-            return words.isEmpty() ? context.open(name()) : super.connect();
+            return words.isEmpty() ? context.openEvenIfStopped(name()) : super.connect();
         }
 
         @Override
@@ -114,12 +115,19 @@ public final class PowerCommands {
                 terminal.say("nonet: the certificates " + HumanText.expiry(expired.get(), now) + "; renewing them");
                 launcher.renew(found);
             }
-            return noRepair.applyTo(context.openUnexpired(name));
+            return noRepair.applyTo(context.openToStart(name));
         }
 
         @Override
         public void call(Operator operator) {
             operator.startCluster();
+        }
+
+        @Override
+        protected void interrupted(InterruptHandler handler, Cluster cluster) {
+            super.interrupted(handler, cluster);
+            terminal.say("nonet: interrupted; cluster " + cluster.name() + " may be only partly started. ./nonet start"
+                    + nameOption(cluster.name()) + " finishes that.");
         }
 
         @Override

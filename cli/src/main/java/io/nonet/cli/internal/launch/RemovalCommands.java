@@ -12,6 +12,7 @@ import io.nonet.cluster.internal.Provisioner.Leftover;
 import io.nonet.digitalocean.internal.RunId;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,14 @@ public final class RemovalCommands {
                         "On DigitalOcean: the ID of the run. Default: the run that was launched from this folder.")
         private @Nullable String run;
 
+        private volatile Stage stage = Stage.SAVING;
+
+        private enum Stage {
+            SAVING,
+            REMOVING,
+            REMOVED
+        }
+
         @Override
         public Integer call() {
             String name = name();
@@ -80,9 +89,33 @@ public final class RemovalCommands {
         }
 
         private void remove(ProvisionedCluster cluster) {
+            try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster.name()))) {
+                ClusterRuns.connect(context, context.engine().get(), cluster.name());
+                handler.step(() -> {
+                    stage = Stage.REMOVING;
+                    destroy(cluster);
+                    stage = Stage.REMOVED;
+                    return cluster;
+                });
+            }
+        }
+
+        /** A removal that has begun is finished: the data is gone with the first machine. */
+        private void interrupted(InterruptHandler signal, String name) {
+            if (stage == Stage.REMOVING) {
+                terminal.say("nonet: interrupted; finishing the removal of cluster " + name + " ...");
+            }
+            signal.awaitStep();
+            if (stage == Stage.SAVING) {
+                terminal.say("nonet: interrupted; nothing was removed");
+            } else if (stage == Stage.REMOVING) {
+                terminal.say("nonet: some of it is left; run ./nonet down" + nameOption(name) + " again");
+            }
+        }
+
+        private void destroy(ProvisionedCluster cluster) {
             DockerProvisioner provisioner = context.engine().get();
             ClusterDirectory directory = context.launcher(provisioner).directory(cluster);
-            ClusterRuns.connect(context, provisioner, cluster.name());
             int resources = provisioner.destroy(cluster.name());
             directory.delete();
             terminal.print("Removed cluster " + cluster.name() + ": "
@@ -114,8 +147,8 @@ public final class RemovalCommands {
             name = "sweep",
             header = "Remove clusters that nobody uses any more.",
             description = {
-                "Removes what killed commands and tests have left, and this project's clusters that have expired, whose launch"
-                        + " was interrupted, or whose test run has ended. A stopped cluster stays, and so do those of other projects.",
+                "Removes what killed commands and tests have left, and this project's clusters whose launch was interrupted,"
+                        + " or whose test run has ended. A cluster of nonet up stays, even if it has expired. So do stopped clusters, and those of other projects.",
                 "On DigitalOcean it removes the runs that have expired, whoever launched them, and those that a killed command"
                         + " has left in this folder. Even with --all or --older-than, it only names other folders' runs that have"
                         + " not expired. It never touches resources that are not Nonet's."

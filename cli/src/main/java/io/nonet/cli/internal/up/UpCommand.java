@@ -36,7 +36,6 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.TopologyFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,8 +106,9 @@ public final class UpCommand extends CliCommand {
             names = "--ttl",
             paramLabel = "TIME",
             defaultValue = "72h",
-            description = "How long the cluster and its certificates are valid. Default: ${DEFAULT-VALUE}; on"
-                    + " DigitalOcean 4h.")
+            description =
+                    "How long the cluster's certificates are valid, until nonet start renews them. Default: ${DEFAULT-VALUE}."
+                            + " On DigitalOcean the cluster is then removed, by default after 4h.")
     private Duration lifetime = Duration.ZERO;
 
     @Option(
@@ -180,7 +180,10 @@ public final class UpCommand extends CliCommand {
                         : options.settings());
         choice = wanted.choice();
         Optional<ProvisionedCluster> running = jobOptions.areGiven() && !dryRun ? running() : Optional.empty();
-        running.ifPresent(any -> choice().passOverAgentsFiles());
+        if (running.isPresent()) {
+            context.launcherOf(running.get().name()).requireNotStopped(running.get());
+            choice().passOverAgentsFiles();
+        }
         Topology chosen = topology();
         Optional<LastingJobs> jobs = jobOptions.areGiven()
                 ? Optional.of(jobOptions.read(wanted, new TerminalFrontend(context, false)))
@@ -190,9 +193,7 @@ public final class UpCommand extends CliCommand {
             return finish(running.get().name(), jobs, wanted);
         }
         warn(Release.warnings(chosen));
-        if (TopologyParts.of(chosen).like().isEmpty() && jobs.isEmpty()) {
-            provider.requireCloudFor("--dry-run");
-        } else if (dryRun) {
+        if (dryRun) {
             choice().listing().forEach(json ? terminal::say : terminal::print);
         }
         Optional<Topology> fitted = jobs.isPresent() ? jobs.get().fit(chosen) : Optional.of(chosen);
@@ -208,6 +209,11 @@ public final class UpCommand extends CliCommand {
             launchOnDigitalOcean(topology, Binaries.choose(binaries, context.environment()));
         } else if (!dryRun) {
             topology = launchOnDocker(topology);
+        } else {
+            terminal.say("nonet: would launch cluster " + topology.name() + " with "
+                    + topology.nodes().stream()
+                            .map(node -> node.name() + " (" + node.rolesLabel() + ")")
+                            .collect(Collectors.joining(", ")));
         }
         if (dryRun) {
             jobs.ifPresent(all -> terminal.say("nonet: would start the jobs of "
@@ -269,8 +275,9 @@ public final class UpCommand extends CliCommand {
             throw new EnvironmentUnusableException(
                     "Cluster " + running.name()
                             + " runs already, but with other nodes, versions or settings than these options and files choose.",
-                    "Remove it and its data with ./nonet down" + ClusterCommand.nameOption(running.name())
-                            + ", or launch a second one with --name. To start the jobs on it as it is, give only them and --no-config.");
+                    "To start the jobs on it as it is, give only them, --no-config and --name " + running.name()
+                            + ". Or launch a second cluster with another --name. ./nonet down"
+                            + ClusterCommand.nameOption(running.name()) + " would delete this one's data.");
         }
     }
 

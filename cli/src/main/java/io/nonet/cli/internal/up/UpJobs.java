@@ -10,10 +10,12 @@ import io.nonet.cli.internal.record.CommandRecorder;
 import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.cli.internal.use.ServiceTable;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.RemovalWatch;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.observe.RunFolder;
 import io.nonet.pipeline.internal.LastingJobs;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
@@ -139,13 +141,12 @@ final class UpJobs extends KeyOptions {
                 ? new JobFilter(arguments, Optional.empty(), Optional.empty(), false, true)
                         .chooseListed(
                                 context.host().in(file.get().folder()), frontend, file.get(), cluster.choice(), given)
-                : new LooseFiles(
+                : LooseFiles.lasting(
                         context.host(),
                         frontend,
                         given,
                         cluster.choice(),
-                        arguments.stream().map(Path::of).toList(),
-                        false);
+                        arguments.stream().map(Path::of).toList());
         return new LastingJobs(list, cluster);
     }
 
@@ -157,15 +158,19 @@ final class UpJobs extends KeyOptions {
         cluster.timeline().addListener(new StepPrinter(terminal::say, true));
         CommandRecorder recorder = new CommandRecorder(
                 context, Stream.concat(Stream.of("up"), words().stream()).toList());
+        RemovalWatch watch = context.watch(clusterName);
         List<Outcome> outcomes;
         try {
-            outcomes = jobs.start(
-                    cluster, recorder.startsJobs(context.launcherOf(clusterName).find(clusterName), cluster));
+            Optional<RunFolder> run =
+                    recorder.startsJobs(context.launcherOf(clusterName).find(clusterName), cluster);
+            outcomes = watch.during(() -> jobs.start(cluster, run));
         } catch (RuntimeException e) {
             recorder.failed(e);
             recorder.ended(ExitCode.of(e));
-            terminal.say("nonet: cluster " + clusterName + " keeps running; ./nonet down"
-                    + ClusterCommand.nameOption(clusterName) + " removes it");
+            if (!watch.hasSeenRemoval()) {
+                terminal.say("nonet: cluster " + clusterName + " stays with its data; see ./nonet status"
+                        + ClusterCommand.nameOption(clusterName));
+            }
             throw e;
         }
         JobsResult result = new JobsResult(outcomes, context.host()::shown);

@@ -166,7 +166,7 @@ public final class NodeCommands {
             if (lines < 0) {
                 throw wrong("--lines: expected 0 or more, found " + lines);
             }
-            Cluster cluster = context.open(name());
+            Cluster cluster = context.openEvenIfStopped(name());
             NodeWords given = NodeWords.of(words, cluster.topology());
             Map<String, Set<String>> wanted = new LinkedHashMap<>();
             for (NamedNode node : NodeResolver.of(cluster).resolve(given.nodes())) {

@@ -17,7 +17,8 @@ public final class JobPaths {
     /** More jobs than that, each with its clients, overload a computer before any disturbance does. */
     static final int MOST_JOBS = 30;
 
-    private static final int MOST_IN_DRY_RUN = 2000;
+    /** For jobs that are only examined, or only started. */
+    private static final int MOST_WITHOUT_TRIAL = 2000;
 
     /** Stands for standard input. */
     public static final Path INPUT = Path.of("-");
@@ -35,9 +36,14 @@ public final class JobPaths {
         return expand(workingDirectory, given, JobSearch::in, MOST_JOBS);
     }
 
+    /** Like {@link #expand(Path, List)}, for jobs that are started and not tried. */
+    static List<Path> expandLasting(Path workingDirectory, List<Path> given) {
+        return expand(workingDirectory, given, JobSearch::in, MOST_WITHOUT_TRIAL);
+    }
+
     /** Returns the files, and in place of a folder the job files and their templates in all folders below it. */
     public static List<Path> search(Path workingDirectory, List<Path> given) {
-        return expand(workingDirectory, given, JobSearch::below, MOST_IN_DRY_RUN);
+        return expand(workingDirectory, given, JobSearch::below, MOST_WITHOUT_TRIAL);
     }
 
     private static List<Path> expand(

@@ -54,13 +54,37 @@ public final class LooseFiles implements JobList {
      */
     public LooseFiles(
             Host host, Frontend frontend, Settings given, TopologyChoice topology, List<Path> named, boolean isDryRun) {
+        this(
+                host,
+                frontend,
+                given,
+                topology,
+                named,
+                isDryRun,
+                isDryRun ? JobPaths.search(host.folder(), named) : JobPaths.expand(host.folder(), named));
+    }
+
+    /** Reads the files of {@code nonet up}, which may be more than a trial takes. */
+    public static LooseFiles lasting(
+            Host host, Frontend frontend, Settings given, TopologyChoice topology, List<Path> named) {
+        return new LooseFiles(
+                host, frontend, given, topology, named, false, JobPaths.expandLasting(host.folder(), named));
+    }
+
+    private LooseFiles(
+            Host host,
+            Frontend frontend,
+            Settings given,
+            TopologyChoice topology,
+            List<Path> named,
+            boolean isDryRun,
+            List<Path> paths) {
         this.host = host;
         this.frontend = frontend;
         this.settings = isDryRun ? RequestReader.atDepth(given, true) : given;
         this.topology = topology;
         this.named = List.copyOf(named);
         this.isDryRun = isDryRun;
-        List<Path> paths = isDryRun ? JobPaths.search(host.folder(), named) : JobPaths.expand(host.folder(), named);
         if (isDryRun && settings.has(JobCluster.SAVE_TOPOLOGY) && paths.size() > 1) {
             throw JobCluster.SAVE_TOPOLOGY.wrong("expected one job file with --dry-run, found " + paths.size());
         }

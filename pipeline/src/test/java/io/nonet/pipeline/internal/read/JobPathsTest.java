@@ -44,6 +44,16 @@ class JobPathsTest {
     }
 
     @Test
+    void takesMoreJobsToStartThanToTry() throws IOException {
+        for (int i = 0; i < 200; i++) {
+            Files.writeString(folder.resolve(i + ".nomad"), "job \"a" + i + "\" {}");
+        }
+
+        assertThat(JobPaths.expandLasting(folder, List.of(Path.of(".")))).hasSize(200);
+        assertThatThrownBy(() -> JobPaths.expand(folder, List.of(Path.of(".")))).isInstanceOf(JobFileException.class);
+    }
+
+    @Test
     void refusesAFolderWithoutJobs() {
         assertThatThrownBy(() -> JobPaths.expand(folder, List.of(Path.of(".")))).isInstanceOf(JobFileException.class);
     }
