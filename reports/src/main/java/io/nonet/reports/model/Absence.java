@@ -11,7 +11,7 @@ record Absence(String node, Cause cause, long fromNanos, long toNanos) {
     enum Cause {
         /** By {@code nonet stop}. */
         STOPPED,
-        /** Without a command of Nonet, as by a reboot of the host. */
+        /** For another reason, such as a reboot of the host. */
         OFF,
         /** As on a host that sleeps. Its processes go on afterwards. */
         PAUSED,

@@ -55,15 +55,15 @@ final class AbsenceEvents {
         OptionalLong to = back == Absence.END ? OptionalLong.empty() : OptionalLong.of(back);
         Cause cause = group.getFirst().cause();
         if (cause == Cause.FOUND_DOWN) {
-            String text =
-                    "At " + Words.seconds(savedNanos) + " " + were + "down, not by a command of Nonet. The last sign of"
-                            + " life is from " + Words.seconds(from) + ", and the time since then is unknown.";
+            String text = "At " + Words.seconds(savedNanos) + " " + were
+                    + "down, with no fault or nonet stop as the cause. The last sign of" + " life is from "
+                    + Words.seconds(from) + ", and the time since then is unknown.";
             return new Event(Kind.MACHINES_OFF, subject, names.size(), savedNanos, to, text, List.of());
         }
         String what = switch (cause) {
             case STOPPED -> "off, stopped by nonet stop.";
             case PAUSED -> "paused, as when a host sleeps.";
-            default -> "off, not by a command of Nonet, as when a host restarts.";
+            default -> "off, with no fault or nonet stop as the cause.";
         };
         Kind kind = cause == Cause.PAUSED ? Kind.MACHINES_PAUSED : Kind.MACHINES_OFF;
         String text =

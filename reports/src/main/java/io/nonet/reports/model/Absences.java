@@ -70,7 +70,7 @@ final class Absences implements NodeFiles.Lines {
         long lastSign = lastSign(node, Absence.END, readyNanos);
         long saved = work.savedNanos().orElse(readyNanos);
         Optional<State> found = work.stateWhenSaved(node, Optional.empty());
-        if (found.equals(Optional.of(State.DOWN))) {
+        if (found.equals(Optional.of(State.DOWN)) && !work.goesOnAfterSaving()) {
             if (isPoweredOff(node, faults, saved, saved)) {
                 return Optional.empty();
             }

@@ -235,7 +235,7 @@ final class ClusterLanes {
         long to = absence.toNanos();
         return switch (absence.cause()) {
             case STOPPED -> new Bar(from, to, Tone.DOWN, "down by nonet stop", "down by nonet stop");
-            case OFF -> new Bar(from, to, Tone.DOWN, "off", "off, not by a command of Nonet");
+            case OFF -> new Bar(from, to, Tone.DOWN, "off", "off, with no fault or nonet stop as its cause");
             case PAUSED -> new Bar(from, to, Tone.FROZEN, "paused", "paused, as when a host sleeps");
             case FOUND_DOWN ->
                 unknown(from, to, "the machine was down at the end, and its logs do not tell since when");

@@ -149,7 +149,7 @@ final class WorkByHand {
     }
 
     private Stream<TypedCommand> stops() {
-        return commands.stream().filter(command -> command.line().equals("stop"));
+        return commands.stream().filter(command -> command.line().matches("stop( --\\S+)*"));
     }
 
     /** What could not be saved then. */

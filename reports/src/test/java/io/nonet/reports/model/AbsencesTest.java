@@ -295,6 +295,15 @@ class AbsencesTest {
     }
 
     @Test
+    void machinesThatWereOffWhenSavedMayHaveStartedLater() throws IOException {
+        command(28, 31, "stop");
+        found(State.DOWN, "s", "c");
+        command(110, 130, "start");
+
+        assertThat(at(read(), "c", 125).tone()).isEqualTo(Tone.UNKNOWN);
+    }
+
+    @Test
     void aNodeWithoutLogsIsUnknown() throws IOException {
         Files.delete(folder.resolve("nodes/c/nomad.log"));
         Files.delete(folder.resolve("nodes/c"));
