@@ -156,7 +156,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
             problems.addAll(registrationProblems(topology, client, registered, drained));
             consulProblem(client, registered).ifPresent(problems::add);
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     /** Whether the servers know that a client has found its Consul agent. Until then they place no service of Consul's on it. */
