@@ -156,18 +156,22 @@ final class AgentFiles {
     }
 
     private void refuse(AgentText text, TopologyException e) {
-        String place = text.file() + ":"
-                + text.line(Integer.parseInt(e.rule().replaceFirst("(?s).*:", "")))
-                        .number();
+        AgentText.Line line = text.line(Integer.parseInt(e.rule().replaceFirst("(?s).*:", "")));
+        String place = text.file() + ":" + line.number();
         List<String> conditions = text.lines().stream()
-                .flatMap(line -> line.conditions().stream())
+                .flatMap(one -> one.conditions().stream())
                 .distinct()
                 .sorted()
                 .toList();
-        if (!conditions.isEmpty() && !conditions.contains("")) {
-            conditions.forEach(name -> remarks.ask(name, place, "which of its parts the file has"));
-        } else if (!conditions.isEmpty() || MissingValue.isIn(text.text())) {
-            remarks.refuse(Obstacle.TEMPLATE, place);
+        Set<String> missing = MissingValue.namesIn(line.text());
+        if (!conditions.isEmpty()) {
+            remarks.ask(conditions, place, "which of its parts the file has");
+        } else if (MissingValue.isIn(text.text())) {
+            // Another placeholder may stand for a bracket or a quotation mark.
+            remarks.ask(
+                    missing.isEmpty() ? MissingValue.namesIn(text.text()) : missing,
+                    place,
+                    "whether the file is valid");
         } else {
             remarks.refuse(
                     Obstacle.INVALID,

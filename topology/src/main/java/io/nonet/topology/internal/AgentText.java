@@ -89,11 +89,24 @@ public record AgentText(String file, String path, String kind, Use use, List<Lin
 
     /** Whether a text has keys that hardly any other program has. It need not be valid. */
     public static boolean hasAgentsKeys(String text) {
-        return OF_AN_AGENT.matcher(text).find();
+        return OF_AN_AGENT.matcher(MissingValue.plain(text)).find();
     }
 
     public AgentText with(List<Line> other) {
         return new AgentText(file, path, kind, use, other, unset);
+    }
+
+    /** The same text with {@linkplain MissingValue#plain plain} placeholders. */
+    AgentText plain() {
+        List<Line> plain = lines.stream()
+                .map(line -> new Line(
+                        MissingValue.plain(line.text),
+                        line.number,
+                        line.conditions.stream()
+                                .map(name -> MissingReason.of(name).variable())
+                                .collect(Collectors.toSet())))
+                .toList();
+        return new AgentText(file, MissingValue.plain(path), kind, use, plain, unset);
     }
 
     public String text() {

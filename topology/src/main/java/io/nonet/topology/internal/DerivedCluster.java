@@ -127,15 +127,15 @@ public record DerivedCluster(
         if (consuls.isEmpty() && nomads.stream().noneMatch(DerivedCluster::usesConsul)) {
             remarks.assume("no Consul, since no file names it (if you run it, add its files)");
         } else if (consuls.stream().noneMatch(ConfiguredAgent::isServer)) {
-            remarks.assume("stock Consul servers, since no file is for one");
+            remarks.assumeStock(AgentRole.CONSUL_SERVER);
             consuls.add(ConfiguredAgent.stock(Agent.CONSUL, true));
         }
         if (nomads.stream().noneMatch(ConfiguredAgent::isServer)) {
-            remarks.assume("stock Nomad servers, since no file is for one");
+            remarks.assumeStock(AgentRole.NOMAD_SERVER);
             nomads.add(ConfiguredAgent.stock(Agent.NOMAD, true));
         }
         if (nomads.stream().noneMatch(ConfiguredAgent::isClient)) {
-            remarks.assume("stock Nomad clients, since no file is for one");
+            remarks.assumeStock(AgentRole.NOMAD_CLIENT);
             nomads.add(ConfiguredAgent.stock(Agent.NOMAD, false));
         }
     }

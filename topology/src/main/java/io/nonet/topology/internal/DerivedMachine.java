@@ -45,10 +45,14 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
                                     !client.machine().equals(nomad.machine()))
                             .thenComparing(client -> !client.kind().equals(nomad.kind()))));
             if (consul.isEmpty() && !consuls.isEmpty()) {
-                remarks.assume("stock Consul clients, since no file is for one");
                 consul = Optional.of(ConfiguredAgent.stock(Agent.CONSUL, false));
             }
             machines.add(new DerivedMachine(consul, Optional.of(nomad)));
+        }
+        if (machines.stream()
+                .flatMap(machine -> machine.consul.stream())
+                .anyMatch(consul -> consul.isClient() && consul.origin().isEmpty())) {
+            remarks.assumeStock(AgentRole.CONSUL_CLIENT);
         }
         consulServers.forEach(consul -> machines.add(new DerivedMachine(Optional.of(consul), Optional.empty())));
         return machines;

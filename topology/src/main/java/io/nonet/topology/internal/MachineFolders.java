@@ -65,12 +65,23 @@ final class MachineFolders {
     private static List<AgentFile> ofHosts(List<AgentFile> files, FolderMessages remarks) {
         boolean someRunNomad = runsNomad(files);
         // A group that only prepares machines, or an agent that gets its role from flags.
-        List<List<AgentFile>> hosts = groups(files, file -> file.text().kind()).stream()
-                .map(host -> host.stream()
-                        .filter(file -> file.agent() == Agent.CONSUL || runsNomad(host) || !someRunNomad)
-                        .toList())
-                .filter(host -> !host.isEmpty())
-                .toList();
+        List<List<AgentFile>> hosts = new ArrayList<>();
+        for (List<AgentFile> host : groups(files, file -> file.text().kind())) {
+            List<AgentFile> kept = new ArrayList<>(host);
+            if (someRunNomad && !runsNomad(host)) {
+                kept.removeIf(file -> file.agent() == Agent.NOMAD);
+                host.stream()
+                        .filter(file -> file.agent() == Agent.NOMAD)
+                        .map(file -> file.text().file())
+                        .forEach(file -> {
+                            remarks.withoutRole.add(file);
+                            remarks.skip(file, "its hosts get no file that enables a server or a client of Nomad");
+                        });
+            }
+            if (!kept.isEmpty()) {
+                hosts.add(kept);
+            }
+        }
         return AlikeMachines.few(hosts, remarks).stream()
                 .flatMap(List::stream)
                 .map(file -> file.at(file.text().kind() + "/" + file.agent().label() + ".d/" + file.name()))

@@ -24,15 +24,15 @@ record MissingValueResolver(Agent agent, AgentText text, FolderMessages remarks)
         Set<AgentSetting> innermost = Set.copyOf(AgentSettings.innermost(settings));
         for (AgentSetting read : settings) {
             AgentSetting setting = new AgentSetting(
-                    read.path(),
+                    read.path().stream().map(MissingValue::plain).toList(),
                     read.form(),
-                    read.values(),
+                    read.values().stream().map(MissingValue::plain).toList(),
                     read.file(),
                     text.line(read.line()).number());
             Set<String> unsure = conditions(read);
-            unsure.addAll(MissingValue.namesIn(String.join(".", setting.path())));
+            unsure.addAll(MissingValue.namesIn(String.join(".", read.path())));
             Set<String> missing = new TreeSet<>(unsure);
-            missing.addAll(MissingValue.namesIn(setting.text()));
+            missing.addAll(MissingValue.namesIn(read.text()));
             boolean isLeaf = innermost.contains(read);
             if (isLeaf
                     && setting.form() == Form.BLOCK
@@ -49,7 +49,8 @@ record MissingValueResolver(Agent agent, AgentText text, FolderMessages remarks)
                 open.add(String.join(".", setting.path()));
             }
         }
-        return new AgentFile(text.path(), agent, new AgentSettings(kept), text, open);
+        AgentText plain = text.plain();
+        return new AgentFile(plain.path(), agent, new AgentSettings(kept), plain, open);
     }
 
     /** Returns the unknown conditions on which a setting depends, including those of a list's further lines. */
@@ -108,8 +109,6 @@ record MissingValueResolver(Agent agent, AgentText text, FolderMessages remarks)
     }
 
     private void ask(AgentSetting setting, Set<String> missing) {
-        (missing.contains("") ? Set.of("") : missing)
-                .forEach(name -> remarks.ask(
-                        name, setting.place(), keyOf(setting).equals("*") ? "whole settings" : keyOf(setting)));
+        remarks.ask(missing, setting.place(), keyOf(setting).equals("*") ? "whole settings" : keyOf(setting));
     }
 }

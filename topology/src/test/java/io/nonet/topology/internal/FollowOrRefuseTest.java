@@ -3,6 +3,7 @@ package io.nonet.topology.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -188,6 +190,136 @@ class FollowOrRefuseTest {
         assertThat(grace(
                         files, answers.entrySet().stream().map(Object::toString).toArray(String[]::new)))
                 .as(message)
+                .contains("77s");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', quoteCharacter = '`', textBlock = """
+            {{ wait | human_time }} ¦ human_time
+            {{ '7s' | regex_replace('7', '77') }} ¦ regex_replace
+            {{ wait | int(0) }}s ¦ filter int
+            {{ lookup('file', wait) }} ¦ lookup file
+            {{ range(3) | last }}s ¦ function range
+            {{ '7s'.zfill(3) }} ¦ zfill
+            {{ '1s' if wait is match('a') else '2s' }} ¦ test match
+            {{ [1, 2][1:] | first }}s ¦ slice
+            {{ 'a' - 1 }} ¦ operator -
+            {{ {'a': 1}.b }} ¦ part b
+            {{ ansible_search_path | first }} ¦ ansible_search_path
+            {% set w %}7s{% endset %}{{ w }} ¦ set
+            {% from 'all.j2' import w %}{{ w() }} ¦ import
+            {% macro w(a=1 + 1) %}7s{% endmacro %}{{ w() }} ¦ macro w
+            {% set w = [] %}{{ w.append(1) }}{{ w | first }} ¦ append
+            {{ (wait | from_yaml).grace }} ¦ from_yaml
+            $(cat /etc/wait) ¦ command
+            """)
+    void namesTheConstructThatItCannotComputeAndAsksForNoValue(String code, String construct) {
+        assertThat(refusal(playbook(TEMPLATE, AGENT.replace("10s", code))))
+                .anyMatch(line -> line.startsWith(TEMPLATE + ":6: ") && line.contains(construct))
+                .noneMatch(line -> line.matches("[\\w.]+: .*"));
+    }
+
+    private static List<String> refusal(Map<String, String> files) {
+        return String.valueOf(catchThrowable(() -> like(files)).getMessage())
+                .lines()
+                .skip(1)
+                .map(String::strip)
+                .toList();
+    }
+
+    private static List<Arguments> constructsElsewhere() {
+        String varied = AGENT.replace("10s", "{{ grace }}");
+        String ofTerraform = "locals {\n a = templatefile(\"n.tpl\", {\n grace = %s\n })\n}";
+        return List.of(
+                arguments(playbook(TEMPLATE, "{% set grace = 7 | pow(2) %}\n" + varied), TEMPLATE + ":1", "pow"),
+                arguments(
+                        playbook(TEMPLATE, "{% filter upper %}\n" + AGENT + "{% endfilter %}"),
+                        TEMPLATE + ":1",
+                        "filter"),
+                arguments(playbook(TEMPLATE, AGENT + "{% include 'gone.j2' %}"), TEMPLATE + ":8", "gone.j2"),
+                arguments(
+                        playbook(TASKS, INSTALL + "  when: inventory_hostname is search('o')"), TASKS + ":2", "search"),
+                arguments(playbook(TASKS, INSTALL + "  run_once: yes"), TASKS + ":1", "run_once"),
+                arguments(playbook("site.yml", "- roles: [nomad]\n  hosts: '~o.*'"), "site.yml:2", "pattern"),
+                arguments(
+                        playbook(
+                                "site.yml", "- hosts: all\n  vars_files: ['{{ \"a\" | realpath }}']\n  roles: [nomad]"),
+                        "site.yml:2",
+                        "realpath"),
+                arguments(
+                        playbook(TEMPLATE, varied, "group_vars/all.yml", "a: 1\ngrace: '{{ a | pow(2) }}'"),
+                        "group_vars/all.yml:2",
+                        "pow"),
+                arguments(
+                        Map.of(
+                                "main.tf",
+                                ofTerraform.formatted("format(\"%ds\", 7)"),
+                                "n.tpl",
+                                AGENT.replace("10s", "${grace}")),
+                        "main.tf:3",
+                        "format"),
+                arguments(
+                        Map.of("n.tftpl", AGENT.replace("10s", "${join(\"\", [for a in b : a])}")),
+                        "n.tftpl:6",
+                        "for expression"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("constructsElsewhere")
+    void namesTheLineOfAConstructThatStandsElsewhere(Map<String, String> files, String place, String construct) {
+        assertThat(refusal(files)).anyMatch(line -> line.contains(place) && line.contains(construct));
+    }
+
+    @Test
+    void asksForTheVariableThatHasAConstructAndNotForOneThatGoesIntoIt() {
+        Map<String, String> files = playbook(
+                TEMPLATE,
+                AGENT.replace("10s", "{{ grace }}"),
+                "group_vars/all.yml",
+                "grace: '{{ wait | human_time }}'");
+
+        assertThat(refusal(files))
+                .anyMatch(line -> line.startsWith("grace: "))
+                .noneMatch(line -> line.startsWith("wait: "));
+        assertThat(grace(files, "grace=77s")).contains("77s");
+    }
+
+    @Test
+    void aResultDecidesNothingEvenThroughAnUnknownTest() {
+        assertThat(grace(playbook(TASKS, "- command: id\n  register: seen\n" + INSTALL + "  when: seen is changed")))
+                .contains("10s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{{ 76 + ansible_play_hosts | length }}s",
+                "{{ vars['wait'] }}",
+                "{{ lookup('template', inventory_file | dirname ~ '/wait.j2') }}",
+                "{{ lookup('template', ansible_config_file | dirname ~ '/wait.j2') }}",
+                "{{ wait if ansible_role_name == 'nomad' and not ansible_diff_mode else '1s' }}"
+            })
+    void knowsWhatAnsibleSetsItself(String code) {
+        assertThat(grace(playbook(
+                        TEMPLATE,
+                        AGENT.replace("10s", code),
+                        "ansible.cfg",
+                        "",
+                        "wait.j2",
+                        "{{ wait }}",
+                        "group_vars/all.yml",
+                        "wait: 77s")))
+                .contains("77s");
+    }
+
+    @Test
+    void knowsTheRootOfTerraform() {
+        assertThat(grace(Map.of(
+                        "main.tf", "module \"a\" {\n source = \"./vm\"\n}",
+                        "vm/main.tf",
+                                "locals { a = templatefile(\"${path.module}/n.tpl\", { grace = templatefile(\"${path.root}/wait.in\", {}) }) }",
+                        "vm/n.tpl", AGENT.replace("10s", "${grace}"),
+                        "wait.in", "77s")))
                 .contains("77s");
     }
 

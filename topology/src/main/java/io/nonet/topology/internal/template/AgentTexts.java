@@ -1,6 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.internal.AgentRole;
 import io.nonet.topology.internal.AgentText;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.AgentText.Use;
@@ -38,16 +39,17 @@ public final class AgentTexts {
 
     private final Folder folder;
     private final GivenValues given;
-    private final FolderMessages remarks;
+    private final FolderMessages remarks = new FolderMessages();
     private final TerraformCalls terraform;
     private final ShellWords words = new ShellWords();
     private final Map<String, JsonNode> valuesNear = new HashMap<>();
     private final List<UnsupportedEdit> edits = new ArrayList<>();
+    private final List<AgentText> texts = new ArrayList<>();
 
-    private AgentTexts(Folder folder, GivenValues given, FolderMessages remarks) {
+    private AgentTexts(Folder folder, GivenValues given) {
         this.folder = folder;
         this.given = given;
-        this.remarks = remarks;
+
         this.terraform = new TerraformCalls(folder);
     }
 
@@ -88,14 +90,75 @@ public final class AgentTexts {
         Map<String, String> all = Map.copyOf(real);
         real.keySet().removeIf(path -> !isWorthReading(path));
         real.replaceAll((path, text) -> Utf8.withoutMark(text));
-        Folder folder = new Folder(real);
-        List<AgentText> texts = new AgentTexts(folder, new GivenValues(values), remarks).all();
-        remarks.keep(all, folder.included);
-        return texts;
+        GivenValues given = new GivenValues(values);
+        AgentTexts reading = ofRolesAlone(real, given).orElseGet(() -> withAllRoles(real, given));
+        remarks.addAll(reading.remarks);
+        remarks.keep(all, reading.folder.included);
+        return reading.texts;
     }
 
-    private List<AgentText> all() {
-        List<AgentText> installed = new Playbooks(folder, given, remarks).installed();
+    /** Empty unless the folder has only roles of Ansible, and all their tasks can be followed. */
+    private static Optional<AgentTexts> ofRolesAlone(Map<String, String> files, GivenValues given) {
+        if (files.keySet().stream().noneMatch(path -> path.matches("(?s)(.*/)?tasks/main\\.ya?ml"))) {
+            return Optional.empty();
+        }
+        return new Playbooks(new Folder(files), given, new FolderMessages())
+                .forRolesAlone()
+                .map(playbook -> {
+                    Map<String, String> all = new HashMap<>(files);
+                    all.put("site.yml", playbook);
+                    return withAllRoles(all, given);
+                })
+                .filter(reading -> !reading.remarks.has(FolderMessages.Obstacle.UNFOLLOWED)
+                        && !reading.installed().isEmpty());
+    }
+
+    private static AgentTexts withAllRoles(Map<String, String> files, GivenValues given) {
+        FolderMessages remarks = new FolderMessages();
+        AgentTexts first = new AgentTexts(new Folder(files), given).withPlaybooks();
+        GivenValues values = first.completed(files, remarks);
+        AgentTexts reading = values.equals(given) ? first : new AgentTexts(new Folder(files), values).withPlaybooks();
+
+        if (!reading.folder.hasAssumedInventory
+                || Playbooks.hasServer(reading.installed())
+                || !(reading.folder.mayGive(AgentRole.NOMAD_SERVER)
+                        || reading.folder.mayGive(AgentRole.CONSUL_SERVER))) {
+            reading.remarks.addAll(remarks);
+            return reading;
+        }
+        AgentTexts byNames = new AgentTexts(new Folder(files), given).beside(List.of());
+        byNames.remarks.assume(
+                "each file's machines by its keys and its name, since the playbooks make no server without an inventory");
+        byNames.remarks.addProblems(reading.remarks);
+        return byNames;
+    }
+
+    /** The user's values, and those that give the roles which the defaults do not. While values are missing, so are roles. */
+    private GivenValues completed(Map<String, String> files, FolderMessages found) {
+        boolean hasInventory = !installed().isEmpty() && !folder.hasAssumedInventory;
+        if (folder.defaults.isEmpty() && (given.kinds().isEmpty() || hasInventory)) {
+            return given;
+        }
+        FolderMessages lacks = new FolderMessages();
+        Set<Set<AgentRole>> roles = AgentRole.among(texts, lacks);
+        if (lacks.lacksRole()) {
+            return given;
+        }
+        Folder scratch = new Folder(files);
+        return new RoleSearch(folder, texts, values -> new AgentTexts(scratch, values).withPlaybooks().texts, found)
+                .complete(given, roles);
+    }
+
+    private List<AgentText> installed() {
+        return texts.stream().filter(text -> text.use().isByPlaybook()).toList();
+    }
+
+    private AgentTexts withPlaybooks() {
+        return beside(new Playbooks(folder, given, remarks).installed());
+    }
+
+    /** Reads all texts, of which the playbooks install these. */
+    private AgentTexts beside(List<AgentText> installed) {
         Set<String> sources = installed.stream().map(AgentText::file).collect(Collectors.toSet());
         Set<String> beside = sources.stream().map(Folder::of).collect(Collectors.toSet());
         List<String> others = new ArrayList<>();
@@ -112,7 +175,6 @@ public final class AgentTexts {
             }
         }
         // Scripts come first, since they tell which words of the other files are placeholders.
-        List<AgentText> texts = new ArrayList<>();
         others.stream().filter(this::isScript).forEach(path -> texts.addAll(written(path)));
         others.stream()
                 .filter(path -> !isScript(path) && OF_SETTINGS.matcher(path).matches())
@@ -129,7 +191,7 @@ public final class AgentTexts {
                     words.fill(text.lines(), new Scope(given.of(List.of()), (name, any) -> Optional.empty()))));
         }
         UnsupportedEdit.refuseThoseOfAgents(edits, texts, remarks);
-        return texts;
+        return this;
     }
 
     private boolean isScript(String path) {
@@ -146,6 +208,9 @@ public final class AgentTexts {
     private List<AgentText> whole(String file) {
         String rendered = file.replaceFirst(TEMPLATE_ENDING, "");
         if (!rendered.equals(file) && folder.has(rendered)) {
+            if (AgentText.hasAgentsKeys(folder.text(file))) {
+                remarks.skip(file, Folder.name(rendered) + " is taken as its result");
+            }
             return List.of();
         }
         // Ansible takes both folders of a role as one.
@@ -157,13 +222,13 @@ public final class AgentTexts {
     }
 
     private List<AgentText> written(String file) {
-        List<AgentText> texts = new ArrayList<>();
+        List<AgentText> found = new ArrayList<>();
         for (Filling one : fillings(file)) {
             for (Script.Written written : Script.files(file, one.lines, one.scope, words, edits)) {
                 String script = Folder.of(file)
                         + Folder.name(file).replaceFirst("(?<=.)\\..*", "")
                         + (written.machine() == 0 ? "" : "-" + (char) ('a' + written.machine() % 26));
-                texts.add(new AgentText(
+                found.add(new AgentText(
                         file,
                         script + "/"
                                 + Folder.resolve(
@@ -174,7 +239,7 @@ public final class AgentTexts {
                         one.scope.unset));
             }
         }
-        return texts;
+        return found;
     }
 
     /** A file for one kind of machine, after all but the shell have filled it in. */
@@ -200,7 +265,7 @@ public final class AgentTexts {
                 Scope scope = new Scope(values, sources.get(call));
                 fillings.add(new Filling(
                         sources.size() == 1 ? kind : kind + (char) ('a' + call % 26) + (call < 26 ? "" : call / 26),
-                        Template.fill(Line.of(text), language, scope),
+                        Template.fill(file, Line.of(text), language, scope),
                         scope));
             }
         }
@@ -216,12 +281,18 @@ public final class AgentTexts {
 
     /** The values near a template that nothing is known to render. They are read when it needs one. */
     private Scope.Source nearby(String file) {
+        boolean isOfAgent = AgentText.hasAgentsKeys(folder.text(file));
         return new Scope.Source() {
             @Override
             public Optional<JsonNode> find(String name, Scope scope) {
-                return Optional.ofNullable(valuesNear
-                                .computeIfAbsent(Folder.of(file), AgentTexts.this::valuesIn)
-                                .get(name))
+                JsonNode near = valuesNear
+                        .computeIfAbsent(Folder.of(file), AgentTexts.this::valuesIn)
+                        .path(name);
+                if (isOfAgent) {
+                    folder.defaults.putIfAbsent(name, near);
+                }
+                return Optional.of(near)
+                        .filter(value -> !value.isMissingNode())
                         .map(value -> HostVariables.filled(value, scope))
                         .or(() -> Optional.of(Values.text(MissingValue.doubtful(name)))
                                 .filter(any -> name.matches(
@@ -231,6 +302,11 @@ public final class AgentTexts {
             @Override
             public Optional<String> template(String name) {
                 return folder.find(name, Folder.above(file).stream()).map(folder::include);
+            }
+
+            @Override
+            public String placeOf(JsonNode written) {
+                return folder.place(written);
             }
         };
     }

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.MissingReason;
 import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +48,12 @@ final class Expression {
 
     private static final class NotUnderstood extends RuntimeException {
         private static final long serialVersionUID = 1;
+
+        final String construct;
+
+        NotUnderstood(String construct) {
+            this.construct = construct;
+        }
     }
 
     private Expression(String code, Language language, Scope scope, boolean isCondition) {
@@ -66,21 +73,28 @@ final class Expression {
     /** Evaluates an expression of which only its truth counts, which {@link Values#holds} tells. */
     static JsonNode condition(String code, Language language, Scope scope) {
         JsonNode value = new Expression(code, language, scope, true).whole();
-        return language == Language.TERRAFORM ? TerraformValues.condition(value) : value;
+        JsonNode truth = language == Language.TERRAFORM ? TerraformValues.condition(value) : value;
+        return holds(truth).isPresent()
+                ? truth
+                : Values.because("such a value as a condition", isUnknown(truth) ? truth : unknown());
     }
 
     private JsonNode whole() {
         try {
             JsonNode value = choice();
-            return token.isEmpty() ? value : text(MissingValue.doubtful(""));
+            // Go's templates call a function without parentheses.
+            require(
+                    token.isEmpty(),
+                    code.matches("(?s)\\w++ ++[\"`.$].*") ? "the function " + code.split(" ", 2)[0] : syntaxAt(token));
+            return Values.because("this expression", value);
         } catch (NotUnderstood e) {
-            return text(MissingValue.doubtful(""));
+            return Values.doubtful(e.construct);
         }
     }
 
     private JsonNode nested(Supplier<JsonNode> part) {
         try {
-            require(scope.enter());
+            require(scope.enter(), Scope.TOO_MUCH);
             return part.get();
         } finally {
             scope.leave();
@@ -139,7 +153,7 @@ final class Expression {
         JsonNode right = isJinja ? second : checked(TerraformValues.condition(second), List.of(second));
         // Only Jinja is sure to leave out the second side.
         if (left instanceof Values.Failed || (!isJinja && right instanceof Values.Failed && isExact(second))) {
-            return new Values.Failed();
+            return left instanceof Values.Failed ? left : right;
         }
         return holds(left)
                 .map(holds -> holds == decisive ? left : right)
@@ -150,9 +164,15 @@ final class Expression {
 
     /** Marks a result for which the tool may have refused the operands. */
     private static JsonNode checked(JsonNode result, List<JsonNode> operands) {
-        boolean fails = operands.stream().anyMatch(Values.Failed.class::isInstance)
-                || (isUnknown(result) && operands.stream().allMatch(Values::isExact));
-        return fails ? new Values.Failed() : result;
+        for (JsonNode operand : operands) {
+            if (operand instanceof Values.Failed) {
+                return operand;
+            }
+        }
+        if (!isUnknown(result) || !operands.stream().allMatch(Values::isExact)) {
+            return result;
+        }
+        return new Values.Failed(MissingValue.of(Values.nameAs("", result)));
     }
 
     private JsonNode not(JsonNode value) {
@@ -191,12 +211,10 @@ final class Expression {
     }
 
     private JsonNode apply(String sign, JsonNode left, JsonNode right) {
-        if (sign.equals("in")) {
-            return checked(PythonSemantics.contains(right, left), List.of(left, right));
-        }
-        return checked(
-                isJinja ? PythonSemantics.apply(sign, left, right) : TerraformValues.apply(sign, left, right),
-                List.of(left, right));
+        JsonNode result = sign.equals("in")
+                ? PythonSemantics.contains(right, left)
+                : isJinja ? PythonSemantics.apply(sign, left, right) : TerraformValues.apply(sign, left, right);
+        return checked(Values.because("the operator " + sign + " with these values", result), List.of(left, right));
     }
 
     private JsonNode signed() {
@@ -249,7 +267,7 @@ final class Expression {
     }
 
     private JsonNode limited(JsonNode value) {
-        require(scope.allows(1 + print(value).length() / 100));
+        require(scope.allows(1 + print(value).length() / 100), Scope.TOO_MUCH);
         return value;
     }
 
@@ -257,11 +275,17 @@ final class Expression {
         JsonNode value = whole;
         while (token.equals(".") || token.equals("[")) {
             if (next().equals("[")) {
+                require(!token.equals("*"), "a splat expression");
+                require(!token.equals(":"), "a slice");
                 JsonNode key = choice();
+                require(!token.equals(":"), "a slice");
                 require(skip("]"));
-                value = isExact(key) ? part(value, key) : checked(unknown(key, value), List.of(key, value));
+                value = isExact(key)
+                        ? part(value, key)
+                        : checked(unknown(key, isTable(value) ? key : value), List.of(key, value));
             } else {
                 String name = next();
+                require(!name.equals("*"), "a splat expression");
                 if (isJinja && skip("(")) {
                     JinjaFunctions call = arguments(value);
                     value = limited(checked(call.method(name), call.operands()));
@@ -273,20 +297,26 @@ final class Expression {
         return value;
     }
 
+    /** Whether it stands for Ansible's variables, of which each can be looked up once its name is known. */
+    private static boolean isTable(JsonNode value) {
+        return isUnknown(value) && MissingValue.plain(value.asText()).matches(".(hostvars|vars|ansible_facts).");
+    }
+
     private JsonNode part(JsonNode whole, JsonNode key) {
         if (isUnknown(whole)) {
-            if (!MissingValue.isAllOf(whole.asText())
-                    || MissingValue.namesIn(whole.asText()).contains("")) {
+            if (!MissingValue.isAllOf(whole.asText()) || Values.lacksVariable(whole)) {
                 return checked(unknown(whole), List.of(whole));
             }
-            String name = MissingValue.namesIn(whole.asText()).iterator().next() + "." + print(key);
+            MissingReason reason = Values.reasons(whole).findFirst().orElseThrow();
+            String name = reason.variable() + "." + print(key);
+            String own = isTable(whole) ? name : reason.ofPart(name).name();
             // The user gives it under the name of its placeholder.
             return scope.find(name)
                     .or(() -> scope.given(MissingValue.namesIn(MissingValue.of(name))
                             .iterator()
                             .next()))
                     .orElseGet(() -> text(
-                            Values.isUndefined(whole) ? MissingValue.undefined(name) : MissingValue.doubtful(name)));
+                            Values.isUndefined(whole) ? MissingValue.undefined(name) : MissingValue.doubtful(own)));
         }
         JsonNode found;
         if (whole.isArray() && key.isIntegralNumber() && (isJinja || key.asLong() >= 0)) {
@@ -295,11 +325,16 @@ final class Expression {
                     ? Values.OTHER_HOSTS
                     : whole.path(index);
         } else {
-            require(whole.isObject() && key.isTextual() && !(isJinja && METHODS.contains(key.asText())));
+            require(
+                    whole.isObject() && key.isTextual() && !(isJinja && METHODS.contains(key.asText())),
+                    "the part " + print(key) + " of such a value");
             found = whole.path(key.asText());
         }
         if (found.isMissingNode()) {
-            return isJinja ? text(MissingValue.undefined("")) : new Values.Failed();
+            String absent = "the part " + print(key) + " of a value that lacks it";
+            return isJinja
+                    ? Values.because(absent, text(MissingValue.undefined("")))
+                    : new Values.Failed(MissingValue.because(absent));
         }
         return found;
     }
@@ -309,6 +344,7 @@ final class Expression {
             return string();
         }
         String word = next();
+        require(isJinja || !word.matches("[\\[{]") || !token.equals("for"), "a for expression");
         if (word.matches("(0|[1-9]\\d{0,14})(\\.\\d{1,15})?")) {
             return isJinja && word.contains(".")
                     ? new DoubleNode(Double.parseDouble(word))
@@ -324,13 +360,14 @@ final class Expression {
             case "(" -> {
                 JsonNode inner = choice();
                 // Else it is a tuple, which is printed unlike a list.
+                require(!token.equals(","), "a tuple");
                 require(skip(")"));
                 yield inner;
             }
             case "[" -> collection(Values.list(items("]")));
             case "{" -> collection(map());
             default -> {
-                require(word.matches("[A-Za-z_].*"));
+                require(word.matches("[A-Za-z_].*"), syntaxAt(word));
                 if (!skip("(")) {
                     yield scope.get(word);
                 }
@@ -350,7 +387,9 @@ final class Expression {
 
     private static JsonNode call(String function, List<JsonNode> arguments) {
         JsonNode result = TerraformValues.call(function, arguments);
-        return TerraformValues.knows(function) ? checked(result, arguments) : result;
+        return TerraformValues.knows(function)
+                ? checked(Values.because("the function " + function + " with these values", result), arguments)
+                : Values.beyond("the function " + function, result);
     }
 
     private List<JsonNode> items(String closing) {
@@ -381,11 +420,11 @@ final class Expression {
         next();
         String written = code.substring(start, stop);
         if (!isJinja && (written.contains("${") || written.contains("%{"))) {
-            require(!written.replace("\\\"", "").contains("\\"));
+            require(!written.replace("\\\"", "").contains("\\"), "a backslash in a string");
             return Template.value(written.replace("\\\"", "\""), language, scope);
         }
         // What another escape means to Ansible depends on where the expression stands.
-        require(!written.replaceAll("\\\\[\"'n]", "").contains("\\"));
+        require(!written.replaceAll("\\\\[\"'n]", "").contains("\\"), "a backslash in a string");
         return text(written.replace("\\n", "\n").replaceAll("\\\\([\"'])", "$1"));
     }
 
@@ -419,9 +458,20 @@ final class Expression {
         return isNext;
     }
 
-    private static void require(boolean holds) {
+    private void require(boolean holds) {
         if (!holds) {
-            throw new NotUnderstood();
+            throw new NotUnderstood(syntaxAt(token));
         }
+    }
+
+    private static void require(boolean holds, String construct) {
+        if (!holds) {
+            throw new NotUnderstood(construct);
+        }
+    }
+
+    /** It shows no number, which may be a secret. A string is only its quotation mark here. */
+    private static String syntaxAt(String token) {
+        return token.matches("|\\d.*") ? "the syntax of this expression" : "the syntax at " + token;
     }
 }

@@ -2,6 +2,7 @@ package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.nonet.topology.internal.AgentRole;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,6 +28,7 @@ final class Folder {
     private final Map<String, JsonNode> yaml = new HashMap<>();
 
     private final IdentityHashMap<JsonNode, Integer> lines = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, String> files = new IdentityHashMap<>();
     private final Map<String, Pattern> patterns = new HashMap<>();
     private final Map<String, Boolean> setByTasks = new HashMap<>();
 
@@ -37,6 +39,14 @@ final class Folder {
 
     /** The files of variables that are encrypted, or are not in the folder. */
     final Set<String> closed = new TreeSet<>();
+
+    /** The values of the variables that were read, and that something outside the folder may set. One without a value is missing. */
+    final Map<String, JsonNode> defaults = new HashMap<>();
+
+    /** The groups that stand for kinds of machine, since there is no inventory. */
+    final Set<String> assumedGroups = new HashSet<>();
+
+    boolean hasAssumedInventory;
 
     Folder(Map<String, String> texts) {
         this.texts = new TreeMap<>(texts);
@@ -64,9 +74,15 @@ final class Folder {
     }
 
     JsonNode yaml(String path) {
-        return has(path)
-                ? yaml.computeIfAbsent(path, any -> YamlValues.read(text(path), lines))
-                : MissingNode.getInstance();
+        return has(path) ? yaml.computeIfAbsent(path, this::readYaml) : MissingNode.getInstance();
+    }
+
+    private JsonNode readYaml(String path) {
+        IdentityHashMap<JsonNode, Integer> own = new IdentityHashMap<>();
+        JsonNode content = YamlValues.read(text(path), own);
+        lines.putAll(own);
+        own.keySet().forEach(part -> files.put(part, path));
+        return content;
     }
 
     /** The map in a file. One that Ansible Vault has encrypted is taken to hold only secrets, and so to be empty. */
@@ -100,6 +116,16 @@ final class Folder {
 
     String place(String file, JsonNode part) {
         return file + ":" + line(part);
+    }
+
+    /** The file and the line of a part of a YAML file; empty for any other value. */
+    String place(JsonNode part) {
+        return files.containsKey(part) ? place(files.get(part), part) : "";
+    }
+
+    /** Whether a file could give an agent this role. */
+    boolean mayGive(AgentRole role) {
+        return texts.entrySet().stream().anyMatch(file -> role.mayComeFrom(file.getKey(), file.getValue()));
     }
 
     /** Whether {@code set_fact} or {@code register} may give a host this variable. */

@@ -29,6 +29,22 @@ final class GivenValues {
         }
     }
 
+    /** These values, and these kinds of machine even if they have no values of their own. */
+    GivenValues withKinds(List<String> kinds) {
+        GivenValues copy = new GivenValues(List.of());
+        byKind.forEach((kind, values) -> copy.byKind.put(kind, new HashMap<>(values)));
+        kinds.forEach(kind -> copy.byKind.putIfAbsent(kind, new HashMap<>()));
+        return copy;
+    }
+
+    /** These values, and one more for some kinds of machine. */
+    GivenValues with(List<String> kinds, String name, JsonNode value) {
+        GivenValues copy = withKinds(List.of());
+        kinds.forEach(kind ->
+                copy.byKind.computeIfAbsent(kind, any -> new HashMap<>()).put(name, value));
+        return copy;
+    }
+
     /** In a shell's file, {@code yes} must stay that word. */
     private static JsonNode scalar(String text) {
         return text.matches("true|false|-?\\d++") ? YamlValues.plain(text) : Values.text(text);

@@ -77,8 +77,8 @@ final class HostFiles {
         remarks.add(all -> all.refuse(FolderMessages.Obstacle.UNFOLLOWED, place + ": " + why));
     }
 
-    void ask(String variable, String place) {
-        remarks.add(all -> all.ask(variable, place, "which file a task reads"));
+    void ask(Set<String> names, String place) {
+        remarks.add(all -> all.ask(names, place, "which file a task reads"));
     }
 
     /** @param texts all that this host gets, which tell where its agents' files lie */
@@ -108,7 +108,7 @@ final class HostFiles {
             if (step.text("state").equals("absent")) {
                 remove(path, step.conditions);
             } else if (step.text("state").matches("link|hard") && UnsupportedEdit.isOfSettings(path)) {
-                skip(step, path);
+                skip(step, "with a link", path);
             }
             return;
         }
@@ -118,11 +118,12 @@ final class HostFiles {
             }
             path = path.replaceFirst("/$", "") + "/" + Folder.name(source);
         }
-        if (!task.module().matches("template|copy|lineinfile|blockinfile|replace")
-                || task.entry().has("delegate_to")
-                || task.entry().has("run_once")
-                || step.isOn("remote_src")) {
-            skip(step, path);
+        if (!task.module().matches("template|copy|lineinfile|blockinfile|replace")) {
+            skip(step, "", path);
+        } else if (task.entry().has("delegate_to") || task.entry().has("run_once")) {
+            skip(step, task.entry().has("run_once") ? "with run_once" : "with delegate_to", path);
+        } else if (step.isOn("remote_src")) {
+            skip(step, "with remote_src", path);
         } else if (task.module().matches("template|copy")
                 && (UnsupportedEdit.isOfSettings(path) || isAgents(step, source, path))) {
             install(step, source, path);
@@ -147,8 +148,10 @@ final class HostFiles {
                         .isPresent();
     }
 
-    private void skip(Step step, String path) {
-        unfollowed.add(new UnsupportedEdit(folder.place(step.file, step.task.entry()), step.task.module(), path));
+    /** @param how what keeps Nonet from following a module that it knows */
+    private void skip(Step step, String how, String path) {
+        unfollowed.add(new UnsupportedEdit(
+                folder.place(step.file, step.task.entry()), (step.task.module() + " " + how).strip(), path));
     }
 
     private void command(Step step) {
@@ -161,7 +164,7 @@ final class HostFiles {
         }
         String start = step.text("chdir");
         ShellEdits.targets(command)
-                .forEach(path -> skip(step, path.startsWith("/") || start.isEmpty() ? path : start + "/" + path));
+                .forEach(path -> skip(step, "", path.startsWith("/") || start.isEmpty() ? path : start + "/" + path));
     }
 
     private void remove(String path, Set<String> conditions) {
@@ -196,35 +199,46 @@ final class HostFiles {
         boolean isTemplate = step.task.module().equals("template");
         Optional<String> file = step.finder.apply(source, isTemplate ? "templates/" : "files/");
         boolean isInline = step.task.argument("content").isTextual();
-        if ((file.isEmpty() && !isInline)
-                || Template.hasBackslashInExpression(
-                        step.task.argument("content").asText())
-                || step.task.arguments().toString().matches("(?s).*\"\\w+_(string|blocks)\":.*")) {
-            if (MissingValue.isIn(source) && !MissingValue.namesIn(source).contains("")) {
-                String place = folder.place(step.file, step.task.entry());
-                MissingValue.namesIn(source)
-                        .forEach(name -> unfollowed.add(new UnsupportedEdit(place, MissingValue.of(name), path)));
+        Optional<String> option = step.task.arguments().properties().stream()
+                .map(Map.Entry::getKey)
+                .filter(key -> key.matches("\\w+_(string|blocks)"))
+                .findFirst();
+        if (file.isEmpty() && !isInline) {
+            if (MissingValue.isIn(source)) {
+                unfollowed.add(new UnsupportedEdit(folder.place(step.file, step.task.entry()), source, path));
             } else {
-                skip(step, path);
+                skip(
+                        step,
+                        source.isEmpty()
+                                ? "with content that is no text"
+                                : "of " + source + ", which is not in this folder,",
+                        path);
             }
             return;
         }
+        if (option.isPresent()
+                || Template.hasBackslashInExpression(
+                        step.task.argument("content").asText())) {
+            skip(step, "with " + option.orElse("a backslash in an expression"), path);
+            return;
+        }
+        String name = file.orElse(step.file);
         List<Line> written = file.map(found -> Line.of(folder.text(found))).orElseGet(() -> inline(step, "content"));
         List<Line> lines =
-                isTemplate || file.isEmpty() ? Template.fill(written, Language.ANSIBLE, step.scope) : written;
+                isTemplate || file.isEmpty() ? Template.fill(name, written, Language.ANSIBLE, step.scope) : written;
         Optional<AgentText> earlier = Optional.ofNullable(files.get(path));
         if (earlier.isPresent() && step.text("force").matches("(?i)false|no")) {
             return;
         }
         Set<String> conditions = new HashSet<>(step.conditions);
-        boolean isOnly =
-                earlier.filter(text -> !text.text().equals(Line.join(lines))).isEmpty();
+        boolean isOnly = earlier.filter(
+                        text -> !MissingValue.plain(text.text()).equals(MissingValue.plain(Line.join(lines))))
+                .isEmpty();
         // The result of a task tells what is still to do, unless it chooses between two texts.
         if (isOnly && conditions.removeAll(step.ofResults) && AgentText.hasAgentsKeys(Line.join(lines))) {
             String place = folder.place(step.file, step.task.entry());
             remarks.add(all -> all.assume("that the task at " + place + " runs, which depends on an earlier result"));
         }
-        String name = file.orElse(step.file);
         if (conditions.isEmpty()) {
             files.values().removeIf(text -> text.path().equals(path));
         } else if (isOnly && earlier.isPresent()) {
@@ -253,9 +267,12 @@ final class HostFiles {
         boolean isKnown = (files.containsKey(path) || step.isOn("create"))
                 && files.keySet().stream().noneMatch(key -> key.startsWith(path + "\n"));
         int line = text.file().equals(step.file) ? folder.line(step.task.entry()) : 0;
-        new LineEdits(step, text.lines(), line)
-                .result()
-                .filter(any -> isKnown)
-                .ifPresentOrElse(lines -> files.put(path, text.with(lines)), () -> skip(step, path));
+        if (!isKnown) {
+            skip(step, "on a text that Nonet does not know", path);
+            return;
+        }
+        LineEdits edits = new LineEdits(step, text.lines(), line);
+        edits.result()
+                .ifPresentOrElse(lines -> files.put(path, text.with(lines)), () -> skip(step, edits.obstacle(), path));
     }
 }

@@ -5,6 +5,7 @@ import static io.nonet.topology.internal.template.Values.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.topology.internal.MissingReason;
 import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.template.Roles.Role;
 import java.util.ArrayList;
@@ -40,7 +41,9 @@ final class HostRun {
 
     private final Set<String> notified = new HashSet<>();
     private Play play;
-    private boolean hasUnknownGroups;
+    /** The name of the placeholder for the groups that a task has put this host in. */
+    private Optional<String> unknownGroups = Optional.empty();
+
     private int tasks;
 
     /** What holds for all tasks of a play. The variables of its roles do so unless a role is only included. */
@@ -54,6 +57,10 @@ final class HostRun {
         final List<Runnable> handlers = new ArrayList<>();
         /** The unknown conditions under which the run has not ended. */
         final Set<String> conditions = new TreeSet<>();
+
+        JsonNode entry = Values.map();
+        /** Its pattern of hosts. */
+        String hosts = "";
 
         boolean hasEnded;
 
@@ -107,15 +114,17 @@ final class HostRun {
                 .flatMap(one -> oneOrMany(HostVariables.filled(one, scope(place))).stream())
                 .map(Values::print)
                 .collect(Collectors.joining(","));
+        play.entry = entry;
+        play.hosts = hosts;
         if (MissingValue.isIn(hosts)) {
             play.conditions.addAll(MissingValue.namesIn(hosts));
         } else if (!Inventory.understands(hosts)) {
-            play.conditions.add("");
+            play.conditions.add(nameOf("this pattern of hosts", entry.path("hosts")));
         } else if (!variables.inventory.matches(hosts, host)) {
-            if (!hasUnknownGroups || variables.inventory.knowsAll(hosts)) {
+            if (unknownGroups.isEmpty() || variables.inventory.knowsAll(hosts)) {
                 return;
             }
-            play.conditions.add("");
+            play.conditions.add(unknownGroups.get());
         }
         oneOrMany(entry.path("vars_prompt"))
                 .forEach(prompt ->
@@ -301,12 +310,20 @@ final class HostRun {
     }
 
     /** Whether this host is the one that runs a block once, or computes a fact for all, is an unknown condition. */
-    private static JsonNode onOtherHost(JsonNode entry) {
+    private JsonNode onOtherHost(JsonNode entry) {
         boolean isBlock = entry.has("block");
         boolean isUnknown = (entry.has("run_once")
                         && (isBlock || entry.toString().matches("(?s).*(set_fact|_tasks|_role)\".*\\{\\{.*")))
                 || (isBlock && entry.has("delegate_to"));
-        return isUnknown ? Values.map().put("when", MissingValue.of("")) : Values.map();
+        String keyword = entry.has("run_once") ? "run_once" : "delegate_to";
+        return isUnknown
+                ? Values.map().put("when", MissingValue.of(nameOf("the keyword " + keyword, entry)))
+                : Values.map();
+    }
+
+    /** The name of the placeholder for a part of a playbook that Nonet cannot compute. */
+    private String nameOf(String construct, JsonNode written) {
+        return MissingReason.of("").through(construct).at(folder.place(written)).name();
     }
 
     private void task(Task task, TaskPlace place) {
@@ -332,6 +349,8 @@ final class HostRun {
             return List.of(place);
         }
         JsonNode all = HostVariables.filled(loop.get().getValue(), scope(place));
+        JsonNode control = task.entry().path("loop_control");
+        String variable = control.path("loop_var").asText("item");
         Stream<JsonNode> written = oneOrMany(all).stream();
         Stream<JsonNode> items = switch (loop.get().getKey()) {
             case "loop", "with_list" -> written;
@@ -340,12 +359,16 @@ final class HostRun {
                 oneOrMany(new JinjaFunctions(all, List.of(), Map.of(), scope(place)).filter("dict2items")).stream();
             case "with_fileglob" -> written.flatMap(glob -> near(place).matching(glob));
             case "with_first_found" -> near(place).firstFound(all, task).stream();
-            default -> Stream.of(Values.unknown());
+            default ->
+                Stream.of(Values.explained(
+                        Values.text(MissingValue.of(variable)),
+                        reason -> reason.through("the loop " + loop.get().getKey())
+                                .at(folder.place(task.entry()))));
         };
-        JsonNode control = task.entry().path("loop_control");
+
         List<TaskPlace> rounds = new ArrayList<>();
         items.forEach(item -> {
-            ObjectNode own = Values.map().set(control.path("loop_var").asText("item"), item);
+            ObjectNode own = Values.map().set(variable, item);
             rounds.add(place.withParameters(own.put(control.path("index_var").asText(), rounds.size())));
         });
         return List.copyOf(rounds);
@@ -355,8 +378,9 @@ final class HostRun {
     private Optional<Set<String>> conditions(TaskPlace place) {
         Set<String> conditions = new TreeSet<>(play.conditions);
         for (JsonNode condition : place.conditions()) {
-            JsonNode value =
-                    MissingValue.isIn(condition.asText()) ? condition : truthOf(print(condition), scope(place));
+            JsonNode value = MissingValue.isIn(condition.asText())
+                    ? condition
+                    : scope(place).located(truthOf(print(condition), scope(place)), condition);
             if (!Values.holds(value).orElse(true)) {
                 return Optional.empty();
             }
@@ -372,7 +396,8 @@ final class HostRun {
         String bare = code.strip().replaceFirst("(?s)^\\{\\{(.*)}}$", "$1").strip();
         JsonNode value = Expression.condition(bare, Language.ANSIBLE, scope);
         return PythonSemantics.isText(value) && value.asText().matches("(?i)false|no")
-                ? Values.text(MissingValue.of(bare.matches("\\w++") ? bare : ""))
+                ? Values.because(
+                        "a text as a condition", Values.text(MissingValue.of(bare.matches("\\w++") ? bare : "")))
                 : value;
     }
 
@@ -388,7 +413,7 @@ final class HostRun {
             case "include_role" -> calledRole(task, decided);
             case "include_tasks" -> include(task, decided);
             case "include" -> include(task, decided.withParameters(task.arguments()));
-            case "group_by" -> hasUnknownGroups = true;
+            case "group_by" -> unknownGroups = Optional.of(nameOf("the module group_by", task.entry()));
             case "meta" -> {
                 if (task.argument("free_form").asText().matches("end_(play|host|batch)")) {
                     play.hasEnded = conditions.isEmpty();
@@ -397,7 +422,8 @@ final class HostRun {
             }
             default -> {
                 Set<String> ofResults = conditions.stream()
-                        .filter(name -> results.contains(name.replaceFirst("\\..*", "")))
+                        .filter(name -> results.contains(
+                                MissingReason.of(name).variable().replaceFirst("\\..*", "")))
                         .collect(Collectors.toSet());
                 files.apply(new HostFiles.Step(
                         task,
@@ -413,7 +439,7 @@ final class HostRun {
     /** Before 2.19, {@code set_fact} makes a truth value of such a word. */
     private static JsonNode asFact(JsonNode value) {
         return value.isTextual() && value.asText().matches("(?i)true|false|yes|no") && !(value instanceof Values.Loose)
-                ? Values.unknown()
+                ? Values.beyond("a word that set_fact may take as true or false")
                 : value;
     }
 
@@ -422,7 +448,7 @@ final class HostRun {
         if (conditions.isEmpty()) {
             layer.set(name, value);
         } else if (!scope(place).find(name).equals(Optional.of(value))) {
-            layer.put(name, MissingValue.doubtful(name));
+            layer.put(name, MissingValue.doubtful(Values.nameAs(name, Values.text(MissingValue.of(conditions)))));
         }
     }
 
@@ -438,8 +464,12 @@ final class HostRun {
                 : near(place).candidates(name, "vars/");
         Set<String> unsure = new HashSet<>(conditions);
         unsure.addAll(MissingValue.namesIn(name));
-        if (task.arguments().properties().stream().anyMatch(key -> !key.getKey().matches("file|free_form|dir|name"))) {
-            unsure.add("");
+        task.arguments().properties().stream()
+                .map(Map.Entry::getKey)
+                .filter(key -> !key.matches("file|free_form|dir|name"))
+                .forEach(key -> unsure.add(nameOf("include_vars with " + key, task.entry())));
+        if (found.isEmpty()) {
+            folder.closed.add(MissingValue.shown(name));
         }
         JsonNode values = Values.merged(found.stream().map(folder::variables).toList());
         (task.arguments().has("name") ? Values.map().<JsonNode>set(text(task.argument("name"), place), values) : values)
@@ -470,7 +500,7 @@ final class HostRun {
 
     private void refuseIfUnknown(String name, Optional<String> found, JsonNode entry, TaskPlace place) {
         if (found.isEmpty() && MissingValue.isIn(name) && conditions(place).isPresent()) {
-            MissingValue.namesIn(name).forEach(variable -> files.ask(variable, folder.place(place.file(), entry)));
+            files.ask(MissingValue.namesIn(name), folder.place(place.file(), entry));
         }
     }
 
@@ -500,6 +530,21 @@ final class HostRun {
         return print(HostVariables.filled(value, scope(place)));
     }
 
+    /** The variables that Ansible sets for a play. */
+    private Optional<JsonNode> ofPlay(String name) {
+        if (name.equals("ansible_play_name") && play.entry.has("name")) {
+            return Optional.of(play.entry.get("name"));
+        }
+        if (!name.matches("ansible_play_hosts(_all)?|ansible_play_batch|play_hosts")) {
+            return Optional.empty();
+        }
+        boolean isBatch = !name.startsWith("ansible_play_hosts") && play.entry.has("serial");
+        if (isBatch || play.entry.has("order")) {
+            return Optional.of(Values.beyond(name + " with the keyword " + (isBatch ? "serial" : "order")));
+        }
+        return Optional.of(variables.hostsOf(play.hosts));
+    }
+
     private Scope scope(TaskPlace place) {
         List<JsonNode> layers = new ArrayList<>(play.defaults);
         layers.addAll(place.allDefaults());
@@ -513,11 +558,17 @@ final class HostRun {
                 .findFirst()
                 .ifPresent(role -> layers.add(Values.map()
                         .put("role_path", "/" + role)
-                        .put("role_name", Folder.name(role.replaceFirst("/$", "")))));
+                        .put("role_name", Folder.name(role.replaceFirst("/$", "")))
+                        .put("ansible_role_name", Folder.name(role.replaceFirst("/$", "")))));
         return new Scope(given, new Scope.Source() {
             @Override
             public Optional<JsonNode> find(String name, Scope scope) {
-                return variables.find(name, layers, host, play.file, scope);
+                return ofPlay(name).or(() -> variables.find(name, layers, host, play.file, scope));
+            }
+
+            @Override
+            public String placeOf(JsonNode written) {
+                return folder.place(written);
             }
 
             @Override

@@ -1,6 +1,7 @@
 package io.nonet.topology.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
@@ -17,20 +18,27 @@ final class HostVariables {
     private static final Map<String, String> FACTS =
             Map.of("os_family", "Debian", "system", "Linux", "service_mgr", "systemd");
 
+    /** Ansible sets these itself, so it is wrong to ask the user for them. */
     private static final Pattern OF_ANSIBLE =
-            Pattern.compile("hostvars|play_hosts|omit|vars|ansible_facts|template_\\w++");
+            Pattern.compile("hostvars|omit|vars|ansible_facts|role_names|template_\\w++"
+                    + "|ansible_(config_file|forks|loop|index_var|loop_var|search_path|inventory_sources|playbook_python|collection_name"
+                    + "|(play_|dependent_|parent_)?role_(names|paths)|play_name)");
 
     final Inventory inventory;
     private final Folder folder;
+    /** The file or the folder of the inventory. */
+    private final String source;
+
     private final String besideInventory;
     private final JsonNode groups;
     private final Map<String, List<JsonNode>> known = new HashMap<>();
     private final Map<String, Roles> roles = new HashMap<>();
 
-    HostVariables(Folder folder, Inventory inventory, String besideInventory) {
+    HostVariables(Folder folder, Inventory inventory, String source) {
+        this.source = source;
         this.folder = folder;
         this.inventory = inventory;
-        this.besideInventory = besideInventory;
+        this.besideInventory = Folder.of(source);
         this.groups = inventory.members();
     }
 
@@ -74,12 +82,28 @@ final class HostVariables {
     Optional<JsonNode> find(String name, List<JsonNode> layers, String host, String playbook, Scope scope) {
         for (int i = layers.size() - 1; i >= 0; i--) {
             if (layers.get(i).has(name)) {
+                noteDefault(name, layers.get(i).get(name));
                 return Optional.of(filled(layers.get(i).get(name), scope));
             }
         }
-        return name.startsWith("hostvars.")
-                ? ofOtherHost(name.substring("hostvars.".length()), playbook, scope)
-                : builtIn(name, host, playbook);
+        if (name.startsWith("vars.")) {
+            return scope.find(name.substring("vars.".length()));
+        }
+        if (name.startsWith("hostvars.")) {
+            return ofOtherHost(name.substring("hostvars.".length()), playbook, scope);
+        }
+        Optional<JsonNode> own = builtIn(name, host, playbook);
+        if (own.isEmpty() || name.matches("inventory_hostname(_short)?|group_names")) {
+            noteDefault(name, own.orElseGet(MissingNode::getInstance));
+        }
+        return own;
+    }
+
+    /** A real inventory leaves nothing open. */
+    private void noteDefault(String name, JsonNode value) {
+        if (inventory.isAssumed()) {
+            folder.defaults.putIfAbsent(name, value);
+        }
     }
 
     private Optional<JsonNode> builtIn(String name, String host, String playbook) {
@@ -100,19 +124,47 @@ final class HostVariables {
                     case "inventory_dir" -> Values.text("/" + besideInventory);
                     case "ansible_host" -> Values.text(inventory.isAssumed() ? MissingValue.of(name) : host);
                     case "ansible_managed" -> Values.text("Ansible managed");
-                    case "ansible_check_mode" -> Values.truth(false);
+                    case "ansible_check_mode", "ansible_diff_mode" -> Values.truth(false);
+                    case "ansible_limit" -> null;
+                    case "ansible_verbosity" -> Values.number(0);
+                    case "ansible_run_tags" -> new Values.Sequence(List.of(Values.text("all")));
+                    case "ansible_skip_tags" -> new Values.Sequence(List.of());
+                    case "inventory_file" -> folder.has(source) ? Values.text("/" + source) : ofAnsible(name);
+                    case "ansible_config_file" -> configuration(playbook).orElseGet(() -> ofAnsible(name));
                     // A machine is usually called as in the inventory.
                     case "ansible_hostname", "ansible_facts.hostname" ->
                         Values.text(hasName ? shortName(host) : MissingValue.of(name));
                     default -> {
                         if (OF_ANSIBLE.matcher(name).matches()) {
-                            yield Values.text(MissingValue.of(name));
+                            yield ofAnsible(name);
                         }
                         yield fact.equals(name)
                                 ? null
                                 : Values.text(FACTS.getOrDefault(fact, MissingValue.doubtful(name)));
                     }
                 });
+    }
+
+    private static JsonNode ofAnsible(String name) {
+        return Values.beyond("Ansible's own variable " + name, Values.text(MissingValue.of(name)));
+    }
+
+    /** Ansible reads the one in the folder in which it is started, which is usually the playbook's or lies above it. */
+    private Optional<JsonNode> configuration(String playbook) {
+        return folder.find("ansible.cfg", Folder.above(playbook).stream()).map(path -> Values.text("/" + path));
+    }
+
+    /** The hosts of a play, if its pattern has only names of groups and hosts. */
+    JsonNode hostsOf(String pattern) {
+        if (!pattern.matches("[\\w.,:\\s-]++")) {
+            return Values.beyond("the hosts of a play with this pattern");
+        }
+        return Values.list(Stream.of(pattern.split("[,:\\s]+", -1))
+                .flatMap(name -> inventory.has(name) && !groups.has(name)
+                        ? Stream.of(Values.text(name))
+                        : Values.items(groups.path(name)).stream())
+                .distinct()
+                .toList());
     }
 
     private static String shortName(String host) {
@@ -144,10 +196,9 @@ final class HostVariables {
             return map;
         }
         if (!scope.allows(1)) {
-            return Values.unknown();
+            return Values.beyond(Scope.TOO_MUCH);
         }
-        return value.isTextual() && value.asText().contains("{")
-                ? Template.value(value.asText(), Language.ANSIBLE, scope)
-                : value;
+        boolean isTemplate = value.isTextual() && value.asText().contains("{");
+        return scope.located(isTemplate ? Template.value(value.asText(), Language.ANSIBLE, scope) : value, value);
     }
 }

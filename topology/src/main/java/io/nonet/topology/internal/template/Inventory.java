@@ -104,7 +104,10 @@ final class Inventory {
                 String[] sides = (line + (line.contains("=") ? "" : "=")).split("=", 2);
                 variables(groupVariables, group).set(sides[0].strip(), literal(sides[1].strip()));
             } else {
-                String words = BEFORE_COMMENT.matcher(line).replaceFirst("$1").replace("\\", MissingValue.of(""));
+                String words = BEFORE_COMMENT
+                        .matcher(line)
+                        .replaceFirst("$1")
+                        .replace("\\", MissingValue.because("a backslash in the inventory"));
                 for (String host : add(first, group)) {
                     variables(hostVariables, host).setAll(assignments(words));
                 }
@@ -126,7 +129,7 @@ final class Inventory {
     /** A value is Python's if it can be, and else a text, as {@code true} is. */
     private static JsonNode literal(String text) {
         if (RARE_LITERAL.matcher(text).matches()) {
-            return Values.unknown();
+            return Values.beyond("a tuple or a number in this form in the inventory");
         }
         String bare = text.replaceAll("\"[^\"]*+\"|'[^']*+'", "1");
         if (!bare.replaceFirst("\\s*+#.*", "").matches("(True|False|None|[-\\d.\\[\\]{}:,\\s]++)++")

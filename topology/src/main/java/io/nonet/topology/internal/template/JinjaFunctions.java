@@ -41,6 +41,17 @@ import org.jspecify.annotations.Nullable;
 record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, JsonNode> named, Scope scope) {
     private static final Pattern OF_HTML = Pattern.compile("[<>&']");
 
+    /** With a variable that has no value, these tell whether its value would help. */
+    private static final Pattern FILTERS = Pattern.compile("(default|d)/([012]|1 boolean)|(ternary|replace)/2"
+            + "|(comment|to_nice_json|split|join)/[01]|to_nice_json/0 indent|indent/([01]|0 width|[01] first)|map/(1|0 attribute)|combine/1"
+            + "|(to_?json|bool|string|safe|quote|mandatory|lower|upper|trim|int|float|length|count|(base|dir)name"
+            + "|list|first|last|unique|sort|items|dictsort|dict2items)/0");
+
+    private static final Pattern TESTS = Pattern.compile("(sameas|eq|equalto)/1|version(_compare)?/2"
+            + "|((un)?defined|none|true|false|string|boolean|number|mapping|iterable|sequence)/0");
+    private static final Pattern METHODS = Pattern.compile(
+            "(items|keys|values|lower|upper|strip)/0|get/[12]|replace/2|split/[01]|(starts|ends)with/1");
+
     private JsonNode argument(int index) {
         return index < arguments.size() ? arguments.get(index) : NullNode.getInstance();
     }
@@ -67,7 +78,25 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         return Stream.concat(arguments.stream(), named.values().stream()).allMatch(Values::isExact);
     }
 
+    /** Names a function in its unknown result, unless a missing variable is all that it lacks. */
+    private JsonNode explained(String kind, String name, Pattern known, JsonNode result) {
+        if (!isUnknown(result)) {
+            return result;
+        }
+        String construct = "the " + kind + " " + name;
+        if (known.matcher(signature(name)).matches()) {
+            return Values.because(construct + " with these values", result);
+        }
+        boolean hasOtherForm = Stream.of("/0", "/1", "/2")
+                .anyMatch(count -> known.matcher(name + count).matches());
+        return Values.beyond(hasOtherForm ? construct + " with these arguments" : construct, result);
+    }
+
     JsonNode filter(String name) {
+        return explained("filter", name, FILTERS, filtered(name));
+    }
+
+    private JsonNode filtered(String name) {
         String signature = signature(name);
         if (signature.matches("(default|d)/([012]|1 boolean)")) {
             return orDefault();
@@ -119,7 +148,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     private JsonNode orDefault() {
         JsonNode otherwise = arguments.isEmpty() ? text("") : argument(0);
         if (isUndefined(value)) {
-            scope.unset.addAll(MissingValue.namesIn(value.asText()));
+            Values.reasons(value).forEach(reason -> scope.unset.add(reason.variable()));
             return otherwise;
         }
         JsonNode alsoIfEmpty = named.getOrDefault("boolean", argument(1));
@@ -149,6 +178,13 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         return switch (signature) {
             case "length/0", "count/0" -> Values.number(text.codePointCount(0, text.length()));
             case "basename/0" -> text(text.substring(text.lastIndexOf('/') + 1));
+            case "dirname/0" -> text(text.replaceFirst("[^/]*+\\z", "").replaceFirst("(?<=[^/])/++\\z", ""));
+            case "indent/0 first", "indent/1 first" ->
+                blanks("width")
+                        .filter(any -> named.getOrDefault("first", value).isBoolean())
+                        .map(indent -> text((named.getOrDefault("first", value).asBoolean() ? indent : "")
+                                + text.replaceAll("\n(?=[^\n])", "\n" + indent)))
+                        .orElse(null);
             case "indent/0", "indent/1", "indent/0 width" ->
                 blanks("width")
                         .map(indent -> text(text.replaceAll("\n(?=[^\n])", "\n" + indent)))
@@ -212,7 +248,9 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
                         .toList());
             case "map/1" ->
                 list(items.stream()
-                        .map(item -> new JinjaFunctions(item, List.of(), Map.of(), scope).filter(str(argument(0))))
+                        .map(item -> item.equals(Values.OTHER_HOSTS)
+                                ? item
+                                : new JinjaFunctions(item, List.of(), Map.of(), scope).filter(str(argument(0))))
                         .toList());
             default -> null;
         };
@@ -244,10 +282,14 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     }
 
     JsonNode test(String name) {
+        return explained("test", name, TESTS, tested(name));
+    }
+
+    private JsonNode tested(String name) {
         String signature = signature(name);
         if (signature.matches("(un)?defined/0")) {
             if (isUndefined(value)) {
-                scope.unset.addAll(MissingValue.namesIn(value.asText()));
+                Values.reasons(value).forEach(reason -> scope.unset.add(reason.variable()));
             } else if (MissingValue.mayBeUndefined(Values.print(value))) {
                 return unknown(value);
             }
@@ -292,6 +334,10 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
     }
 
     JsonNode method(String name) {
+        return explained("method", name, METHODS, called(name));
+    }
+
+    private JsonNode called(String name) {
         String signature = signature(name);
         if (value.isObject()) {
             return orUnknown(
@@ -332,21 +378,38 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
         if (scope.own.get(name) instanceof POJONode joiner && joiner.getPojo() instanceof ArrayDeque<?> texts) {
             return (JsonNode) (texts.size() > 1 ? texts.remove() : texts.element());
         }
-        String what = Values.print(argument(1));
-        if (!signature(name).equals("lookup/2") || MissingValue.isIn(what)) {
-            return unknown(arguments.toArray(JsonNode[]::new));
+        JsonNode own = scope.own.getOrDefault(name, NullNode.getInstance());
+        if (own instanceof POJONode defined && defined.getPojo() instanceof Macro macro) {
+            return macro.call(arguments, named);
         }
-        return switch (Task.shortName(Values.print(argument(0)))) {
+        if (isUnknown(own)) {
+            return unknown(own);
+        }
+        JsonNode[] all = arguments.toArray(JsonNode[]::new);
+        String plugin = Task.shortName(Values.print(argument(0)));
+        if (!name.equals("lookup")) {
+            return Values.beyond("the function " + name, all);
+        }
+        if (!plugin.matches("env|vars|template")) {
+            return Values.beyond("the lookup " + MissingValue.shown(plugin), all);
+        }
+        if (!signature(name).equals("lookup/2")) {
+            return Values.beyond("the lookup " + plugin + " with these arguments", all);
+        }
+        String what = Values.print(argument(1));
+        if (MissingValue.isIn(what)) {
+            return unknown(all);
+        }
+        return switch (plugin) {
             case "env" ->
                 scope.given(what).map(given -> text(Values.print(given))).orElseGet(() -> text(MissingValue.of(what)));
             case "vars" -> scope.withoutOwn(() -> scope.get(what));
-            case "template" ->
+            default ->
                 scope.source
                         .template(what)
                         .map(template ->
-                                scope.withoutOwn(() -> Template.printedValue(template, Language.ANSIBLE, scope)))
-                        .orElseGet(Values::unknown);
-            default -> unknown();
+                                scope.withoutOwn(() -> Template.printedValue(what, template, Language.ANSIBLE, scope)))
+                        .orElseGet(() -> Values.beyond(Template.absent("the lookup template", what)));
         };
     }
 }

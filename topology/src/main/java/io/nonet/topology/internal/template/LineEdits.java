@@ -4,6 +4,7 @@ import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -39,6 +40,20 @@ record LineEdits(HostFiles.Step step, List<Line> lines, int number) {
             };
         } catch (PatternSyntaxException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Words for what keeps it from having a result. */
+    String obstacle() {
+        try {
+            return step.task().arguments().properties().stream()
+                    .map(Map.Entry::getKey)
+                    .filter(argument -> !isFollowed(argument))
+                    .findFirst()
+                    .map(argument -> "with this value of " + argument)
+                    .orElse("with a match that Nonet cannot be sure of");
+        } catch (PatternSyntaxException e) {
+            return "with this regular expression";
         }
     }
 

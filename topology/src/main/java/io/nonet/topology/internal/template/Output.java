@@ -44,6 +44,11 @@ final class Output {
         }
     }
 
+    /** The line of the user's file that has a tag. */
+    int lineOf(Tag tag) {
+        return sources.floorEntry(tag.start()).getValue().number();
+    }
+
     private void add(String piece, int at, Set<String> unknown) {
         Line source = sources.floorEntry(at).getValue();
         number = hasContent ? number : source.number();

@@ -62,6 +62,48 @@ final class Playbooks {
                 .toList();
     }
 
+    /**
+     * Returns a playbook that gives all hosts the roles of a folder which has only roles, so that their tasks decide who gets a file. Empty
+     * if an agent has several roles, since nothing tells their hosts then.
+     */
+    Optional<String> forRolesAlone() {
+        if (!playbooks.isEmpty()
+                || !folder.below("", "(.*/)?((group|host)_vars/.*|(values|vars|variables)\\.(ya?ml|json)|[^/]*\\.env)")
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> roles = new TreeSet<>();
+        for (String path : folder.paths()) {
+            if (AgentText.hasAgentsKeys(folder.text(path))) {
+                Optional<String> role = Folder.above(path).stream()
+                        .filter(above ->
+                                !folder.below(above, "tasks/main\\.ya?ml").isEmpty())
+                        .findFirst();
+                if (role.isEmpty()) {
+                    return Optional.empty();
+                }
+                roles.add(role.get());
+            }
+        }
+        boolean isOneForEach = roles.size() == 1
+                || (roles.size() == 2
+                        && roles.stream()
+                                        .filter(role -> role.matches(".*consul[^/]*/"))
+                                        .count()
+                                == 1
+                        && roles.stream()
+                                        .filter(role -> role.matches(".*nomad[^/]*/"))
+                                        .count()
+                                == 1
+                        && roles.stream().noneMatch(role -> role.matches(".*(server|client)[^/]*/")));
+        return isOneForEach
+                ? Optional.of("- hosts: all\n  roles: "
+                        + Values.list(roles.stream()
+                                .map(role -> Values.text("/" + role))
+                                .toList()))
+                : Optional.empty();
+    }
+
     /** What the playbooks do with one inventory, and what there is to say if that is the user's. */
     private record Reading(List<AgentText> texts, List<Runnable> remarks) {
         List<AgentText> taken() {
@@ -109,15 +151,21 @@ final class Playbooks {
         Inventory assumed = assumedInventory(place);
         Reading reading = read(assumed, place);
         List<AgentText> texts = reading.taken();
-        // Without a server, the missing inventory is what gives hosts their roles.
-        if (texts.stream().noneMatch(text -> SERVER.matcher(text.text()).find())) {
+        if (!hasAgents(texts) && !hasServer(texts)) {
             return List.of();
         }
+        folder.hasAssumedInventory = true;
+        folder.assumedGroups.addAll(assumed.hosts().stream()
+                .filter(assumed.groups()::contains)
+                .filter(host -> !host.equals("all"))
+                .toList());
         if (withVariables.size() > 1) {
             withVariables.forEach(one -> choose(CHOICE, one));
         }
         if (assumed.hosts().size() > 1) {
             remarks.assume("other machines for each group of the playbooks, since there is no inventory");
+        } else if (assumed.groups().size() > 2) {
+            remarks.assume("that each machine is in all groups of the playbooks, since there is no inventory");
         }
         return texts;
     }
@@ -192,6 +240,13 @@ final class Playbooks {
                 .filter(file -> !imports.contains(file))
                 .map(List::of)
                 .toList();
+    }
+
+    /** Whether some texts may make a server. */
+    static boolean hasServer(List<AgentText> texts) {
+        return texts.stream()
+                .anyMatch(
+                        text -> SERVER.matcher(MissingValue.plain(text.text())).find());
     }
 
     private static boolean hasAgents(List<AgentText> texts) {
@@ -272,7 +327,7 @@ final class Playbooks {
         List<String> ownKinds = given.kinds().stream()
                 .filter(kind -> !inventory.groups().contains(kind) && !inventory.has(kind))
                 .toList();
-        HostVariables variables = new HostVariables(folder, inventory, Folder.of(place));
+        HostVariables variables = new HostVariables(folder, inventory, place);
         Reading reading = new Reading(new ArrayList<>(), new ArrayList<>());
         List<List<String>> starts = starts();
         for (String host : inventory.hosts()) {
@@ -280,6 +335,8 @@ final class Playbooks {
                 Map<String, JsonNode> values =
                         given.of(Stream.concat(inventory.groupsOf(host).stream(), Stream.of(host, kind))
                                 .toList());
+                // Ansible sets it itself, and a path on the user's host would lead out of the folder.
+                values.remove("ansible_config_file");
                 Map<String, HostFiles> runs = new LinkedHashMap<>();
                 for (List<String> start : starts) {
                     HostFiles files = new HostFiles(folder);

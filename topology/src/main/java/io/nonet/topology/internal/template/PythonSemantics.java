@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class PythonSemantics {
     /** The marks of a placeholder stay. */
-    private static final Pattern NOT_ASCII = Pattern.compile("[^ -~\\u01C1-\\u01C3]");
+    private static final Pattern NOT_ASCII = Pattern.compile("[^ -~\\u01C1-\\u01C3\\uA000-\\uA0FF]");
 
     private PythonSemantics() {}
 

@@ -15,6 +15,9 @@ import java.util.function.Supplier;
  * refer to itself. Not thread-safe.
  */
 final class Scope {
+    /** The construct to blame once the work has reached a limit. */
+    static final String TOO_MUCH = "a template that loops or nests this much";
+
     private static final int MOST_STEPS = 200_000;
     private static final int DEEPEST = 60;
 
@@ -27,6 +30,11 @@ final class Scope {
         /** The text of a template that another one includes. */
         default Optional<String> template(String name) {
             return Optional.empty();
+        }
+
+        /** The file and the line in which a value is written; empty if that is not known. */
+        default String placeOf(JsonNode written) {
+            return "";
         }
     }
 
@@ -92,6 +100,12 @@ final class Scope {
         }
     }
 
+    /** Gives the constructs in a result the place of the text from which it was computed. */
+    JsonNode located(JsonNode result, JsonNode written) {
+        return Values.explained(
+                result, reason -> reason.construct().isEmpty() ? reason : reason.at(source.placeOf(written)));
+    }
+
     /** The user's value of a name. */
     Optional<JsonNode> given(String name) {
         return Optional.ofNullable(given.get(name));
@@ -104,14 +118,15 @@ final class Scope {
 
     /** The user can fill a placeholder that has no name by setting the variable that has it. */
     private static JsonNode named(JsonNode value, String name) {
-        return Values.isUnknown(value) && MissingValue.namesIn(value.asText()).contains("")
-                ? Values.text(
-                        Values.isUndefined(value)
-                                ? MissingValue.undefined(name)
-                                : MissingValue.mayBeUndefined(value.asText())
-                                        ? MissingValue.doubtful(name)
-                                        : MissingValue.of(name))
-                : value;
+        if (!Values.isUnknown(value) || !Values.lacksVariable(value)) {
+            return Values.explained(value, reason -> reason.within(name));
+        }
+        if (Values.isUndefined(value)) {
+            return Values.text(MissingValue.undefined(name));
+        }
+        String own = Values.nameAs(name, value);
+        boolean mayBeUndefined = value instanceof Values.Failed || MissingValue.mayBeUndefined(value.asText());
+        return Values.text(mayBeUndefined ? MissingValue.doubtful(own) : MissingValue.of(own));
     }
 
     /** Whether there is time for so many more steps. */

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 
 /** Expands the variables of a shell script, and the marker words that the script replaces with values. Not thread-safe. */
 final class ShellWords {
+    private static final String COMMAND = "the output of a command in $(…)";
+
     /** Nomad fills in some itself. */
     private static final Pattern VARIABLE = Pattern.compile(
             "\\\\\\$|\\$\\{(?!NOMAD_envoy|attr\\.|node\\.|meta\\.)([\\w.]++)(?::?([-=?])([^{}]*+)|([^{}]*+))}|\\$\\((?:[^()]++|\\([^()]*+\\)){0,99}\\)|(?<![\\w$])\\$([A-Za-z_]\\w*+|\\d(?!\\w))|\\$([A-Z_]{2}\\w*+)");
@@ -50,7 +52,7 @@ final class ShellWords {
         }
         String name = first(found, 1, 5, 6);
         if (name.isEmpty() || !first(found, 4).isEmpty()) {
-            return MissingValue.of("");
+            return MissingValue.because(name.isEmpty() ? COMMAND : "the shell's operator on $" + name);
         }
         Optional<JsonNode> value = scope.find(name);
         if (value.isEmpty() && first(found, 2).matches("[-=]") && !name.matches("\\d++")) {
@@ -58,7 +60,7 @@ final class ShellWords {
             return expand(found.group(3).replace("\"", ""), scope);
         }
         String text = value.map(Values::print).orElse(MissingValue.of(name));
-        return scope.allows(1 + text.length() / 100) ? text : MissingValue.of("");
+        return scope.allows(1 + text.length() / 100) ? text : MissingValue.because(Scope.TOO_MUCH);
     }
 
     /** The first of these groups that has matched; empty if none has. */
@@ -115,7 +117,7 @@ final class ShellWords {
             String text = expand(line.text(), scope);
             // A command may go on in the next lines.
             int start = open > 0 ? 0 : text.strip().startsWith("$(") ? text.indexOf("$(") : -1;
-            filled.add(line.with(start < 0 ? words(text, scope) : open > 0 ? "" : MissingValue.of("")));
+            filled.add(line.with(start < 0 ? words(text, scope) : open > 0 ? "" : MissingValue.because(COMMAND)));
             open += start < 0
                     ? 0
                     : text.chars().map(c -> c == '(' ? 1 : c == ')' ? -1 : 0).sum();

@@ -25,16 +25,18 @@ record Tag(Kind kind, String code, int start) {
         ELSE_IF,
         ELSE,
         FOR,
-        /** A block whose text is not printed in its place, such as a macro. */
-        SILENT,
+        MACRO,
+        /** A block whose text becomes the value of a variable. */
+        SET_BLOCK,
         END,
         SET,
         INCLUDE,
+        IMPORT,
         /** The value of a plain name in Go or Ruby. */
         NAME,
         /** It prints nothing. */
         OTHER,
-        /** Nonet does not know what it prints. */
+        /** Nonet does not know what it prints. Its code is its first word. */
         UNKNOWN
     }
 
@@ -144,7 +146,9 @@ record Tag(Kind kind, String code, int start) {
         return switch (opening) {
             case "${" -> new Tag(Kind.VALUE, code, start);
             case "{{" ->
-                first.matches("if|else|else if|range|with|end") && rest.matches("(?s)([.$(\\w].*)?")
+                first.matches("if|else|else if|range|with|end")
+                                && !code.startsWith("range(")
+                                && rest.matches("(?s)([.$(\\w].*)?")
                         ? new Tag(kindOf(first), withoutSign(rest), start)
                         : new Tag(code.startsWith(".") ? Kind.NAME : Kind.VALUE, withoutSign(code), start);
             case "<%" -> {
@@ -156,13 +160,13 @@ record Tag(Kind kind, String code, int start) {
                         : new Tag(kindOf(first), withoutSign(rest), start);
             }
             default -> {
-                boolean isSilent = first.equals("macro") || (first.equals("set") && !rest.contains("="));
-                if (first.matches("(end)?(block|autoescape)|do|import|from")) {
+                if (first.matches("(end)?(block|autoescape)|do")) {
                     yield new Tag(Kind.OTHER, rest, start);
                 }
-                boolean isUnknown = first.matches("(end)?(with|filter|call|raw)|range")
-                        || (kindOf(first) == Kind.OTHER && !isSilent);
-                yield new Tag(isUnknown ? Kind.UNKNOWN : isSilent ? Kind.SILENT : kindOf(first), rest, start);
+                if (first.matches("(end)?(with|filter|call|raw)|range") || kindOf(first) == Kind.OTHER) {
+                    yield new Tag(Kind.UNKNOWN, first, start);
+                }
+                yield new Tag(first.equals("set") && !rest.contains("=") ? Kind.SET_BLOCK : kindOf(first), rest, start);
             }
         };
     }
@@ -175,6 +179,8 @@ record Tag(Kind kind, String code, int start) {
             case "for", "range" -> Kind.FOR;
             case "set" -> Kind.SET;
             case "include" -> Kind.INCLUDE;
+            case "import", "from" -> Kind.IMPORT;
+            case "macro" -> Kind.MACRO;
             default -> word.startsWith("end") ? Kind.END : Kind.OTHER;
         };
     }
@@ -185,6 +191,6 @@ record Tag(Kind kind, String code, int start) {
     }
 
     boolean opens() {
-        return kind == Kind.IF || kind == Kind.FOR || kind == Kind.SILENT;
+        return kind == Kind.IF || kind == Kind.FOR || kind == Kind.MACRO || kind == Kind.SET_BLOCK;
     }
 }

@@ -4,6 +4,7 @@ import static io.nonet.topology.internal.template.Values.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import io.nonet.topology.internal.AgentText.Line;
 import io.nonet.topology.internal.MissingValue;
 import io.nonet.topology.internal.template.Tag.Kind;
@@ -17,25 +18,37 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders a template in one of the supported languages, such as Jinja or Terraform. Where a condition is unknown, it keeps all branches,
  * and marks their lines.
  */
 final class Template {
+    private static final String BY_VERSION = "a result whose type differs between versions of Ansible";
+    private static final int STEPS_OF_CALL = 50;
     private static final Pattern LOOP =
             Pattern.compile("(?s)\\(?(\\w++)(?:\\s*+,\\s*+(\\w++))?\\)?\\s++in\\s++(.*?)(?:\\sif\\s(.*))?");
-    private static final Pattern CHANGE = Pattern.compile("(\\w++)\\.(?:append|extend|update|insert|pop)\\(");
+    private static final Pattern CHANGE = Pattern.compile("(\\w++)\\.(append|extend|update|insert|pop)\\(");
+    private static final Pattern WORD = Pattern.compile("\\w++");
+    private static final Map<String, JsonNode> UNKNOWN_OF_LOOP = Stream.of("previtem", "nextitem", "depth", "depth0")
+            .collect(Collectors.toUnmodifiableMap(name -> name, name -> Values.doubtful("loop." + name)));
+
+    /** Empty for a text that is a value, whose place only its user knows. */
+    private final String file;
 
     private final Language language;
     /** It differs from the language where Ansible is told to keep the line feed after a statement. */
     private final Language syntax;
 
     private final Scope scope;
+    private final List<Line> lines;
     private final List<Tag> tags;
     private final Output output;
 
-    private Template(List<Line> lines, Language language, Language syntax, Scope scope) {
+    private Template(String file, List<Line> lines, Language language, Language syntax, Scope scope) {
+        this.file = file;
+        this.lines = lines;
         this.language = language;
         this.syntax = syntax;
         this.scope = scope;
@@ -43,15 +56,26 @@ final class Template {
         this.output = new Output(lines);
     }
 
-    static List<Line> fill(List<Line> lines, Language language, Scope scope) {
+    /** The same template with an output of its own. */
+    private Template(Template other) {
+        this.file = other.file;
+        this.lines = other.lines;
+        this.language = other.language;
+        this.syntax = other.syntax;
+        this.scope = other.scope;
+        this.tags = other.tags;
+        this.output = new Output(lines);
+    }
+
+    static List<Line> fill(String file, List<Line> lines, Language language, Scope scope) {
         String header = lines.isEmpty() ? "" : lines.get(0).text();
         boolean hasHeader = language == Language.ANSIBLE && header.startsWith("#jinja2:");
         // Blanks before a line mean nothing to an agent.
         if (hasHeader && !header.matches("#jinja2:(\\s*+(lstrip|trim)_blocks\\s*+:\\s*+(True|False)\\s*+,?)*+\\s*+")) {
-            return List.of(lines.get(0).with(MissingValue.of("")));
+            return List.of(lines.get(0).with(MissingValue.because("the options after #jinja2")));
         }
         Language syntax = hasHeader && header.matches(".*trim_blocks\\s*+:\\s*+False.*") ? Language.JINJA : language;
-        return new Template(lines.subList(hasHeader ? 1 : 0, lines.size()), language, syntax, scope).filled();
+        return new Template(file, lines.subList(hasHeader ? 1 : 0, lines.size()), language, syntax, scope).filled();
     }
 
     private List<Line> filled() {
@@ -60,21 +84,27 @@ final class Template {
     }
 
     /** All that a template prints. */
-    static JsonNode text(String template, Language language, Scope scope) {
+    static JsonNode text(String file, String template, Language language, Scope scope) {
         Map<String, JsonNode> before = new HashMap<>(scope.own);
-        List<Line> lines = fill(Line.of(language == Language.TERRAFORM ? template + "\n" : template), language, scope);
+        List<Line> lines =
+                fill(file, Line.of(language == Language.TERRAFORM ? template + "\n" : template), language, scope);
         restore(scope, before);
-        List<String> conditions = lines.stream()
-                .flatMap(line -> line.conditions().stream())
-                .distinct()
-                .toList();
-        if (!conditions.isEmpty()) {
-            return Values.text(conditions.stream().map(MissingValue::doubtful).collect(Collectors.joining()));
+        if (!undecided(lines).isEmpty()) {
+            return Values.text(undecided(lines));
         }
         // Ansible gives the result at least the line feeds with which the template ends.
         String text = Line.join(lines);
         int lost = language == Language.TERRAFORM ? 0 : lastLineFeeds(template) - lastLineFeeds(text);
         return Values.text(text + "\n".repeat(Math.max(0, lost)));
+    }
+
+    /** The placeholders of the unknown conditions among some lines; empty if there are none. */
+    private static String undecided(List<Line> lines) {
+        return MissingValue.oneForEachVariable(lines.stream()
+                        .flatMap(line -> line.conditions().stream())
+                        .toList())
+                .map(MissingValue::doubtful)
+                .collect(Collectors.joining());
     }
 
     private static int lastLineFeeds(String text) {
@@ -86,13 +116,13 @@ final class Template {
     }
 
     /** The text of a Jinja template as a value. Since 2.19, Ansible keeps the type if it prints only one value, and has none for nothing. */
-    static JsonNode printedValue(String template, Language language, Scope scope) {
-        JsonNode value = text(template, language, scope);
+    static JsonNode printedValue(String file, String template, Language language, Scope scope) {
+        JsonNode value = text(file, template, language, scope);
         String word = template.contains("{{") ? "(True|False|-?\\d[\\d.]*+)?" : "";
         if (value.asText().matches(word)) {
             return new Values.Loose(value.asText());
         }
-        return value.asText().matches(word + "\n") ? Values.unknown() : inAnyVersion(value, "");
+        return value.asText().matches(word + "\n") ? Values.beyond(BY_VERSION) : inAnyVersion(value, "");
     }
 
     /** In a value, unlike in a file, Ansible takes a backslash within double braces as it is. */
@@ -105,15 +135,22 @@ final class Template {
     /** The result of Terraform's {@code templatefile}, as a value of another template. */
     static JsonNode file(List<JsonNode> arguments, Scope scope) {
         if (arguments.size() != 2 || !arguments.get(1).isObject()) {
-            return Values.unknown();
+            return Values.beyond("the function templatefile with these arguments");
         }
-        Scope inner = scope.reading(
-                (name, any) -> Optional.ofNullable(arguments.get(1).get(name))
-                        .map(value -> Values.isUnknown(value) ? Values.text(MissingValue.of(name)) : value));
+        Scope inner = scope.reading((name, any) -> Optional.ofNullable(
+                        arguments.get(1).get(name))
+                .map(value ->
+                        Values.isUnknown(value) ? Values.text(MissingValue.of(Values.nameAs(name, value))) : value));
+        String path = print(arguments.get(0));
         return scope.source
-                .template(print(arguments.get(0)))
-                .map(template -> text(template, Language.TERRAFORM, inner))
-                .orElseGet(Values::unknown);
+                .template(path)
+                .map(template -> text(Folder.resolve("", path), template, Language.TERRAFORM, inner))
+                .orElseGet(() -> Values.beyond(absent("the function templatefile", path)));
+    }
+
+    /** Words for a construct that reads a file which is not there. */
+    static String absent(String construct, String path) {
+        return construct + " of " + MissingValue.shown(path) + " (no such file is in the folder)";
     }
 
     /** A template that is the value of a variable. In Terraform one that is only an expression keeps its type. */
@@ -126,16 +163,18 @@ final class Template {
         }
         boolean isExpression = tags.size() == 1 && tags.get(0).kind() == Kind.VALUE;
         if (language == Language.TERRAFORM) {
-            return isExpression ? Expression.compute(tags.get(0).code(), language, scope) : text(text, language, scope);
+            return isExpression
+                    ? Expression.compute(tags.get(0).code(), language, scope)
+                    : text("", text, language, scope);
         }
         if (hasBackslashInExpression(text)) {
-            return Values.unknown();
+            return Values.beyond("a backslash in an expression");
         }
         return isExpression
                 ? inAnyVersion(
                         Expression.compute(tags.get(0).code(), language, scope),
                         tags.get(0).code())
-                : printedValue(text, language, scope);
+                : printedValue("", text, language, scope);
     }
 
     /**
@@ -145,7 +184,7 @@ final class Template {
      */
     private static JsonNode inAnyVersion(JsonNode value, String code) {
         if (value.isNull() || value instanceof Values.Sequence) {
-            return Values.unknown();
+            return Values.beyond(BY_VERSION);
         }
         if (value.isNumber()) {
             return code.matches("\\w++") && !code.matches("\\d++")
@@ -158,7 +197,9 @@ final class Template {
         if (value.asText().matches("True|False")) {
             return new Values.Loose(value.asText());
         }
-        return value.asText().matches("(?s)(\\[|\\{(?!\\{)).*") ? Values.unknown(value) : value;
+        return value.asText().matches("(?s)(\\[|\\{(?!\\{)).*")
+                ? Values.because(BY_VERSION, Values.unknown(value))
+                : value;
     }
 
     private static void restore(Scope scope, Map<String, JsonNode> own) {
@@ -171,26 +212,33 @@ final class Template {
         for (int at = from; at < to; at++) {
             Tag tag = tags.get(at);
             if (!isAllowed || !scope.allows(1 + tag.code().length() / 100)) {
-                output.value("\n" + MissingValue.of("") + "\n", tag, conditions);
+                giveUp(Scope.TOO_MUCH, tag, conditions);
                 break;
             }
             List<Integer> parts = tag.opens() ? parts(at, to) : List.of(at);
             // The tools refuse a block that does not end.
             if (parts.getLast() == tags.size()) {
-                output.value("\n" + MissingValue.of("") + "\n", tag, conditions);
+                giveUp("a block without an end", tag, conditions);
             }
             switch (tag.kind()) {
                 case TEXT -> output.text(tag, conditions);
                 case VALUE, NAME -> value(tag, conditions);
-                case UNKNOWN -> output.value("\n" + MissingValue.of("") + "\n", tag, conditions);
+                case UNKNOWN -> giveUp("the statement " + tag.code(), tag, conditions);
                 case IF -> choose(parts, conditions);
                 case FOR -> loop(parts, conditions);
                 case INCLUDE -> include(tag, conditions);
+                case IMPORT -> forgetImported(tag);
+                case MACRO -> define(parts, conditions);
                 default -> set(tag, conditions);
             }
             at = parts.getLast();
         }
         scope.leave();
+    }
+
+    /** Prints a placeholder for whole settings. */
+    private void giveUp(String construct, Tag tag, Set<String> conditions) {
+        output.value("\n" + print(located(Values.beyond(construct), tag)) + "\n", tag, conditions);
     }
 
     /** The positions of a block's first tag, of those that begin its other branches, and of its end. */
@@ -213,7 +261,7 @@ final class Template {
         if (forgetChanged(tag)) {
             return;
         }
-        JsonNode value = compute(tag.code());
+        JsonNode value = compute(tag.code(), tag);
         String text;
         if (language == Language.TERRAFORM) {
             text = TerraformValues.print(value).asText();
@@ -222,16 +270,15 @@ final class Template {
         } else {
             text = PythonSemantics.str(value);
         }
-        output.value(scope.allows(text.length() / 100) ? text : MissingValue.of(""), tag, conditions);
+        JsonNode printed = scope.allows(text.length() / 100) ? Values.text(text) : Values.beyond(Scope.TOO_MUCH);
+        output.value(print(located(Values.because("the text of such a value", printed), tag)), tag, conditions);
     }
 
     private void choose(List<Integer> parts, Set<String> outer) {
         Set<String> conditions = new HashSet<>(outer);
         for (int i = 0; i + 1 < parts.size(); i++) {
             Tag branch = tags.get(parts.get(i));
-            JsonNode condition = branch.kind() == Kind.ELSE
-                    ? Values.truth(true)
-                    : Expression.condition(branch.code(), language, scope);
+            JsonNode condition = branch.kind() == Kind.ELSE ? Values.truth(true) : condition(branch.code(), branch);
             Optional<Boolean> holds = Values.holds(condition);
             if (holds.isEmpty() && becomesMissingValue(parts, condition, outer)) {
                 return;
@@ -261,10 +308,13 @@ final class Template {
     }
 
     private void loop(List<Integer> parts, Set<String> outer) {
-        String code = tags.get(parts.get(0)).code();
-        Matcher loop = LOOP.matcher(code);
+        Tag tag = tags.get(parts.get(0));
+        Matcher loop = LOOP.matcher(tag.code());
         boolean isUsual = loop.matches();
-        JsonNode all = isUsual ? compute(loop.group(3)) : Values.unknown(compute(code));
+        JsonNode items = isUsual ? compute(loop.group(3), tag) : Values.beyond("a loop in this form");
+        JsonNode all = items.isContainerNode()
+                ? items
+                : located(Values.because("a loop over a single value", Values.unknown(items)), tag);
         if (!all.isContainerNode() && becomesMissingValue(parts, all, outer)) {
             return;
         }
@@ -277,7 +327,7 @@ final class Template {
         for (Round round : isUsual ? rounds(loop, all) : List.of(new Round(Map.of(), all))) {
             scope.own.putAll(round.variables);
             JsonNode isThere = isUsual && loop.group(4) != null && all.isContainerNode()
-                    ? Expression.condition(loop.group(4), language, scope)
+                    ? condition(loop.group(4), tag)
                     : round.isThere;
             if (Values.holds(isThere).orElse(true) && scope.allows(1)) {
                 rounds.add(new Round(round.variables, isThere));
@@ -313,7 +363,8 @@ final class Template {
                 .skip(end)
                 .filter(tag -> tag.kind() == Kind.SET && scope.allows(1))
                 .forEach(tag -> variables.put(
-                        tag.code().replaceFirst("(?s)\\W.*", ""), Values.text(MissingValue.doubtful(""))));
+                        tag.code().replaceFirst("(?s)\\W.*", ""),
+                        Values.doubtful("a variable that the template sets further down")));
         return variables;
     }
 
@@ -321,9 +372,7 @@ final class Template {
     private record Round(Map<String, JsonNode> variables, JsonNode isThere) {}
 
     private static JsonNode position(int index, int length) {
-        ObjectNode position = Values.map();
-        List.of("previtem", "nextitem", "depth", "depth0")
-                .forEach(name -> position.put(name, MissingValue.doubtful("")));
+        ObjectNode position = Values.map().setAll(UNKNOWN_OF_LOOP);
         return position.put("index", index + 1)
                 .put("revindex0", length - index - 1)
                 .put("index0", index)
@@ -356,12 +405,13 @@ final class Template {
 
     /** Jinja drops the last line feed of the other template. */
     private void include(Tag tag, Set<String> conditions) {
-        JsonNode name = compute(tag.code().replaceFirst("( ignore missing)?( with context)?$", ""));
+        JsonNode name = compute(tag.code().replaceFirst("( ignore missing)?( with context)?$", ""), tag);
         Optional<String> text = scope.source.template(print(name));
         Map<String, JsonNode> before = new HashMap<>(scope.own);
         String lineFeed = "";
-        List<Line> lines = Line.of(text.orElse(print(Values.unknown(name)) + "\n\n"));
-        for (Line line : new Template(lines, language, syntax, scope).filled()) {
+        JsonNode missing = located(Values.because(absent("the include", print(name)), Values.unknown(name)), tag);
+        List<Line> other = Line.of(text.orElse(print(missing) + "\n\n"));
+        for (Line line : new Template(print(name), other, language, syntax, scope).filled()) {
             output.value(lineFeed + line.text(), tag, line.under(conditions).conditions());
             lineFeed = "\n";
         }
@@ -369,20 +419,66 @@ final class Template {
     }
 
     private void set(Tag tag, Set<String> conditions) {
-        if (forgetChanged(tag) || (tag.kind() != Kind.SET && tag.kind() != Kind.SILENT)) {
+        if (forgetChanged(tag) || (tag.kind() != Kind.SET && tag.kind() != Kind.SET_BLOCK)) {
             return;
         }
         String[] sides = tag.code().split("=", 2);
-        boolean isKnown = tag.kind() == Kind.SET && conditions.isEmpty() && sides.length == 2;
+
         // Of a namespace, the whole is unknown then.
         for (String target : sides[0].split(",", -1)) {
             String name = target.strip().replaceFirst("(?s)\\W.*", "");
-            scope.own.put(
-                    name,
-                    isKnown && name.equals(sides[0].strip())
-                            ? compute(sides[1])
-                            : Values.text(MissingValue.of(conditions)));
+            if (tag.kind() == Kind.SET_BLOCK || sides.length == 1) {
+                scope.own.put(name, located(Values.beyond("the statement set with a block"), tag));
+            } else if (!name.equals(sides[0].strip())) {
+                scope.own.put(name, located(Values.beyond("the statement set for " + sides[0].strip()), tag));
+            } else {
+                scope.own.put(
+                        name, conditions.isEmpty() ? compute(sides[1], tag) : Values.text(MissingValue.of(conditions)));
+            }
         }
+    }
+
+    private void forgetImported(Tag tag) {
+        JsonNode unknown = located(Values.beyond("the statement import"), tag);
+        WORD.matcher(tag.code().replaceFirst("(?s)^.*?\\s(import|as)\\s", ""))
+                .results()
+                .forEach(name -> scope.own.put(name.group(), unknown));
+    }
+
+    /** A macro sees the variables around its definition, and not those of its caller. */
+    private void define(List<Integer> parts, Set<String> conditions) {
+        Tag tag = tags.get(parts.get(0));
+        String name = tag.code().replaceFirst("(?s)\\W.*", "");
+        Map<String, JsonNode> around = new HashMap<>(scope.own);
+        around.putAll(setLater(parts.getLast()));
+        tags.stream()
+                .skip(parts.getLast())
+                .filter(later -> later.kind() == Kind.MACRO && scope.allows(1))
+                .map(later -> later.code().replaceFirst("(?s)\\W.*", ""))
+                .forEach(later -> around.put(later, Values.beyond("the macro " + later + " before its definition")));
+        Macro macro = new Macro(name, tag.code().substring(name.length()).strip(), variables -> {
+            if (!scope.allows(STEPS_OF_CALL + lines.size() / 10)) {
+                return Values.beyond(Scope.TOO_MUCH);
+            }
+            Map<String, JsonNode> callers = new HashMap<>(scope.own);
+            restore(scope, around);
+            scope.own.putAll(variables);
+            JsonNode text = new Template(this).printed(parts.get(0) + 1, parts.getLast());
+            restore(scope, callers);
+            return text;
+        });
+        around.put(name, new POJONode(macro));
+        scope.own.put(name, conditions.isEmpty() ? new POJONode(macro) : Values.text(MissingValue.of(conditions)));
+    }
+
+    /** What the body of a macro prints. Since 2.19, Ansible keeps the type if that is only one value. */
+    private JsonNode printed(int from, int to) {
+        run(from, to, Set.of());
+        List<Line> printed = output.lines();
+        if (!undecided(printed).isEmpty()) {
+            return Values.text(undecided(printed));
+        }
+        return printed.size() == 1 ? new Values.Loose(Line.join(printed)) : Values.text(Line.join(printed));
     }
 
     /** A list that a template changes is unknown from then on. */
@@ -390,12 +486,20 @@ final class Template {
         Matcher change = CHANGE.matcher(tag.code());
         boolean changes = change.find();
         if (changes) {
-            scope.own.put(change.group(1), Values.unknown());
+            scope.own.put(change.group(1), located(Values.beyond("the method " + change.group(2)), tag));
         }
         return changes;
     }
 
-    private JsonNode compute(String code) {
-        return Expression.compute(code, language, scope);
+    private JsonNode compute(String code, Tag tag) {
+        return located(Expression.compute(code, language, scope), tag);
+    }
+
+    private JsonNode condition(String code, Tag tag) {
+        return located(Expression.condition(code, language, scope), tag);
+    }
+
+    private JsonNode located(JsonNode value, Tag tag) {
+        return file.isEmpty() ? value : Values.explained(value, reason -> reason.at(file + ":" + output.lineOf(tag)));
     }
 }

@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.internal.HclText;
 import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Computes the values with which Terraform renders a template: those of defaults, of files of values, and of a module's callers. */
@@ -31,7 +34,13 @@ final class TerraformCalls {
     List<JsonNode> of(String template, Map<String, JsonNode> given) {
         return modules.usesOf(template).stream()
                 .flatMap(use -> sources(use.module()).stream().map(source -> variables(use, new Scope(given, source))))
-                .distinct()
+                .collect(Collectors.toMap(
+                        values -> MissingValue.plain(values.toString()),
+                        values -> values,
+                        (first, same) -> first,
+                        LinkedHashMap::new))
+                .values()
+                .stream()
                 .toList();
     }
 
@@ -50,7 +59,9 @@ final class TerraformCalls {
             boolean isText = value.asText().contains("\n");
             values.set(
                     entry.getKey(),
-                    Values.isUnknown(value) && !isText ? Values.text(MissingValue.of(entry.getKey())) : value);
+                    Values.isUnknown(value) && !isText
+                            ? Values.text(MissingValue.of(Values.nameAs(entry.getKey(), value)))
+                            : value);
         });
         return values;
     }
@@ -64,10 +75,13 @@ final class TerraformCalls {
                     : List.of((name, scope) -> Optional.of(Values.unknown()));
             outers.forEach(outer -> sources.add(source(
                     module,
+                    scope -> outer.find("path.root", scope),
                     (name, scope) -> Optional.ofNullable(arguments.get(name))
                             .map(code -> compute(code, scope.reading(outer))))));
         }
-        return sources.isEmpty() ? List.of(source(module, ofRoot(module))) : sources;
+        return sources.isEmpty()
+                ? List.of(source(module, scope -> Optional.of(pathOf(module)), ofRoot(module)))
+                : sources;
     }
 
     /** Nothing tells which file a user names with {@code -var-file}, so a value is unknown if that would change it. */
@@ -83,20 +97,43 @@ final class TerraformCalls {
                     .distinct()
                     .toList();
             return values.size() > 1
-                    ? Optional.of(Values.unknown())
-                    : values.stream().findFirst();
+                    ? Optional.of(Values.text(MissingValue.of("var." + name)))
+                    : values.stream().findFirst().map(value -> asDefault("var." + name, value));
         };
     }
 
-    /** @param given has the values of the module's variables by their own names */
-    private Scope.Source source(TerraformModule module, Scope.Source given) {
+    private static JsonNode pathOf(TerraformModule module) {
+        return Values.text("/" + module.folder());
+    }
+
+    /**
+     * @param root has the path of the module in which Terraform runs
+     * @param given has the values of the module's variables by their own names
+     */
+    private Scope.Source source(TerraformModule module, Function<Scope, Optional<JsonNode>> root, Scope.Source given) {
         Scope.Source names = names(module, given);
         return new Scope.Source() {
             @Override
             public Optional<JsonNode> find(String name, Scope scope) {
-                return name.equals("path.module")
-                        ? Optional.of(Values.text("/" + module.folder()))
-                        : names.find(name, scope);
+                return switch (name) {
+                    case "path.module" -> Optional.of(pathOf(module));
+                    case "path.root", "path.cwd" -> root.apply(scope);
+                    default -> names.find(name, scope);
+                };
+            }
+
+            @Override
+            public String placeOf(JsonNode written) {
+                for (String file : module.files()) {
+                    int at = folder.text(file).indexOf(written.asText());
+                    if (at >= 0) {
+                        return file + ":"
+                                + (folder.text(file).substring(0, at) + ".")
+                                        .lines()
+                                        .count();
+                    }
+                }
+                return "";
             }
 
             @Override
@@ -106,7 +143,12 @@ final class TerraformCalls {
         };
     }
 
-    private static Scope.Source names(TerraformModule module, Scope.Source given) {
+    private JsonNode asDefault(String name, JsonNode value) {
+        folder.defaults.putIfAbsent(name, value);
+        return value;
+    }
+
+    private Scope.Source names(TerraformModule module, Scope.Source given) {
         Map<String, String> locals = module.entriesOf("locals");
         return (name, scope) -> {
             String[] parts = name.split("\\.", -1);
@@ -114,8 +156,11 @@ final class TerraformCalls {
                 Map<String, String> declared = module.entriesOf("variable " + parts[1]);
                 return given.find(parts[1], scope)
                         .filter(value -> !value.isNull() || !"false".equals(declared.get("nullable")))
-                        .or(() -> Optional.ofNullable(declared.get("default")).map(code -> compute(code, scope)))
-                        .map(value -> TerraformValues.converted(value, module.typeOf(parts[1])));
+                        .or(() -> Optional.ofNullable(declared.get("default"))
+                                .map(code -> asDefault(name, compute(code, scope))))
+                        .map(value -> Values.because(
+                                "the type of var." + parts[1],
+                                TerraformValues.converted(value, module.typeOf(parts[1]))));
             }
             if (parts.length == 2 && parts[0].equals("local")) {
                 return Optional.ofNullable(locals.get(parts[1])).map(code -> compute(code, scope));
@@ -136,9 +181,23 @@ final class TerraformCalls {
     }
 
     private static JsonNode compute(String code, Scope scope) {
+        JsonNode value = scope.located(valueOf(code, scope), Values.text(code));
+        // The entries of an object have lines of their own.
+        if (value instanceof ObjectNode map && !Values.isExact(map)) {
+            HclText.object(code).orElse(Map.of()).forEach((name, inner) -> {
+                if (map.has(name)) {
+                    map.set(name, scope.located(map.get(name), Values.text(inner)));
+                }
+            });
+        }
+        return value;
+    }
+
+    private static JsonNode valueOf(String code, Scope scope) {
         Matcher heredoc = HEREDOC.matcher(code);
         if (heredoc.matches()) {
             return Template.text(
+                    "",
                     code.startsWith("<<-") ? unindented(heredoc.group(2)) : heredoc.group(2),
                     Language.TERRAFORM,
                     scope);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * is refused.
  *
  * @param place a file and a line
- * @param tool such as {@code sed}; a {@link MissingValue} if it would be followed with the value of that variable
+ * @param tool such as {@code sed} or {@code template with run_once}; a {@link MissingValue} if it would be followed with that value
  * @param target its path on the machine
  */
 record UnsupportedEdit(String place, String tool, String target) {
@@ -54,7 +54,7 @@ record UnsupportedEdit(String place, String tool, String target) {
                     || names.contains(path)
                     || names.contains(Folder.name(path));
             if (isAgents && MissingValue.isIn(edit.tool)) {
-                MissingValue.namesIn(edit.tool).forEach(name -> remarks.ask(name, edit.place, "what it writes"));
+                remarks.ask(MissingValue.namesIn(edit.tool), edit.place, "what it writes");
             } else if (isAgents && (isWholeFolder || isOfSettings(path))) {
                 remarks.refuse(
                         FolderMessages.Obstacle.UNFOLLOWED,

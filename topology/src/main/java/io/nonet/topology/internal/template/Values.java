@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.nonet.topology.internal.MissingReason;
 import io.nonet.topology.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,8 +76,52 @@ final class Values {
         boolean mayBeUndefined = Stream.of(causes).anyMatch(cause -> MissingValue.mayBeUndefined(print(cause)));
         return text(
                 mayBeUndefined
-                        ? names.stream().map(MissingValue::doubtful).collect(Collectors.joining())
+                        ? MissingValue.oneForEachVariable(names)
+                                .map(MissingValue::doubtful)
+                                .collect(Collectors.joining())
                         : MissingValue.of(names));
+    }
+
+    /** The result of a construct that Nonet cannot compute, whatever these operands turn out to be. */
+    static JsonNode beyond(String construct, JsonNode... operands) {
+        return explained(unknown(operands), reason -> reason.through(construct));
+    }
+
+    /** The result of a construct that Nonet cannot compute, and that may be undefined. */
+    static JsonNode doubtful(String construct) {
+        return because(construct, text(MissingValue.doubtful("")));
+    }
+
+    /** Blames a construct if a result is unknown for no other reason. */
+    static JsonNode because(String construct, JsonNode result) {
+        return explained(result, reason -> reason.orBecauseOf(construct));
+    }
+
+    /** An unknown value with other reasons. Any other value stays, also a list or a map. */
+    static JsonNode explained(JsonNode value, UnaryOperator<MissingReason> change) {
+        if (!isUnknown(value)) {
+            return value;
+        }
+        String text = MissingValue.changed(value.asText(), change);
+        return value instanceof Failed ? new Failed(text) : value instanceof Loose ? new Loose(text) : text(text);
+    }
+
+    /** Whether a value has a placeholder that belongs to no variable. */
+    static boolean lacksVariable(JsonNode value) {
+        return reasons(value).anyMatch(reason -> reason.variable().isEmpty());
+    }
+
+    static Stream<MissingReason> reasons(JsonNode value) {
+        return MissingValue.namesIn(print(value)).stream().map(MissingReason::of);
+    }
+
+    /** The placeholder of a variable with this unknown value. It keeps a construct that the value has. */
+    static String nameAs(String variable, JsonNode value) {
+        return reasons(value)
+                .filter(reason -> !reason.construct().isEmpty())
+                .findFirst()
+                .map(reason -> reason.asValueOf(variable).name())
+                .orElse(variable);
     }
 
     /** A list or a map is known even if an element is not. */
@@ -89,7 +135,8 @@ final class Values {
 
     /** Returns whether a value counts as true in Jinja and in a shell. Empty if it is unknown. */
     static Optional<Boolean> holds(JsonNode value) {
-        if (isUnknown(value) || (value instanceof Loose && value.asText().matches("(?i)-?0(\\.0)?|false|no"))) {
+        if (isUnknown(value)
+                || (value instanceof Loose && value.asText().matches("(?i)-?0(\\.0)?|false|no|none|\\[]|\\{}"))) {
             return Optional.empty();
         }
         if (value.isTextual()) {
@@ -129,8 +176,8 @@ final class Values {
     static final class Failed extends TextNode {
         private static final long serialVersionUID = 1;
 
-        Failed() {
-            super(MissingValue.of(""));
+        Failed(String placeholder) {
+            super(placeholder);
         }
     }
 

@@ -98,7 +98,7 @@ final class YamlValues {
             return Values.text(scalar.getValue());
         }
         if (scalar.getTag().isPresent()) {
-            return Values.unknown();
+            return Values.beyond("the tag " + scalar.getTag().get());
         }
         return scalar.isPlain() ? plain(scalar.getValue()) : Values.text(scalar.getValue());
     }
@@ -119,7 +119,7 @@ final class YamlValues {
                         "[-+]?(0[xb][\\p{XDigit}_]++|[\\d_]++|[\\d_]*+\\.[\\d_]++([eE][-+]\\d++)?|\\.(inf|Inf|INF|nan|NaN|NAN)"
                                 + "|[1-9][\\d_]*+(:[0-5]?\\d)++(\\.\\d*+)?)|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?")
                 && !word.matches("0\\d*[89]\\d*|_.*")) {
-            return Values.unknown();
+            return Values.beyond("a date or a number in this form");
         }
         return word.matches("|~|null|Null|NULL") ? NullNode.getInstance() : Values.text(word);
     }

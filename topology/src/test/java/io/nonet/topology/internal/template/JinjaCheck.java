@@ -98,6 +98,6 @@ class JinjaCheck {
                 return Optional.ofNullable(PARTS.get(name));
             }
         });
-        return Oracle.known(Template.fill(Line.of(template), Language.ANSIBLE, scope));
+        return Oracle.known(Template.fill("", Line.of(template), Language.ANSIBLE, scope));
     }
 }

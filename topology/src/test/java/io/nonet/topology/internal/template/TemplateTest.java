@@ -42,7 +42,7 @@ class TemplateTest {
                 Map.of(),
                 (name, inner) ->
                         Optional.ofNullable(VALUES.get(name)).map(value -> HostVariables.filled(value, inner)));
-        return Template.fill(Line.of(text), language, scope);
+        return Template.fill("", Line.of(text), language, scope);
     }
 
     @ParameterizedTest
@@ -65,6 +65,9 @@ class TemplateTest {
             ANSIBLE ¦ {{ escaped }} ({{ empty }}) {{ empty | to_json }} {{ folded }} ¦ * () * *
             ANSIBLE ¦ {% for h in hosts %}{{ role | default('none') }}{% endfor %}{% set role = 1 %} ¦ **
             ANSIBLE ¦ {% raw %}a {%- endraw -%} b ¦ ab
+            ANSIBLE ¦ {% macro m(n, s='-') %}{{ n }}{% if n > 1 %}{{ s }}{{ m(n - 1, s=s) }}{% endif %}{% endmacro %}{{ m(three) }} ¦ 3-2-1
+            ANSIBLE ¦ {% macro m() %}{{ h | default('no') }}{% endmacro %}{% for h in hosts %}{{ m() }}{% endfor %} ¦ nono
+            ANSIBLE ¦ {{ '/a/b' | dirname }} {{ '/a' | dirname }} ({{ 'a' | dirname }}{{ 'a' | indent(2, first=true) }}) ¦ /a / (  a)
             TERRAFORM ¦ ${jsonencode("<")} ${1.5 || is_on} ${length([meta.missing])} ¦ "\\u003c" * *
             TERRAFORM ¦ ${is_on ? "${three}s" : "no"} $${kept} ¦ 3s ${kept}
             TERRAFORM ¦ %{ for i, h in hosts ~} ${i}${h}%{ endfor } ${join("-", hosts)} ¦ 0a1b a-b
@@ -92,8 +95,12 @@ class TemplateTest {
         String loops = "{% for h in hosts %}".repeat(40) + "x" + "{% endfor %}".repeat(40);
         String doubling = "{% set s = role %}" + "{% set s = s ~ s %}".repeat(60) + "{{ s }}";
 
-        for (String template :
-                List.of(loops, doubling, "{{ " + "(".repeat(1500) + "1 }}", "{% if is_on %}".repeat(5000))) {
+        for (String template : List.of(
+                loops,
+                doubling,
+                "{% macro m() %}{{ m() }}{{ m() }}{% endmacro %}{{ m() }}",
+                "{{ " + "(".repeat(1500) + "1 }}",
+                "{% if is_on %}".repeat(5000))) {
             assertThat(MissingValue.isIn(Line.join(fill(template, Language.JINJA))))
                     .isTrue();
         }
@@ -125,6 +132,8 @@ class TemplateTest {
                 " endif ",
                 " for x in ",
                 " endfor ",
+                " macro x(x) ",
+                " endmacro ",
                 "x",
                 "|",
                 ".",
@@ -162,7 +171,7 @@ class TemplateTest {
                                 ? 1
                                 : 0;
             } catch (TopologyException e) {
-                assertThat(MissingValue.isIn(e.getMessage())).as(e.getMessage()).isFalse();
+                assertThat(e.getMessage()).doesNotContainPattern("[\\u01C2\\uA000-\\uA0FF]");
             }
         }
         assertThat(clusters).isPositive();

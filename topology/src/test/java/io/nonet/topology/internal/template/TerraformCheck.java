@@ -133,7 +133,7 @@ class TerraformCheck {
 
     private static Optional<String> fill(String template, JsonNode values) {
         Scope scope = new Scope(Map.of(), (name, inner) -> Optional.ofNullable(values.get(name)));
-        return Oracle.known(Template.fill(Line.of(template), Language.TERRAFORM, scope));
+        return Oracle.known(Template.fill("", Line.of(template), Language.TERRAFORM, scope));
     }
 
     /** There is no provider, so nothing is downloaded or created. */
