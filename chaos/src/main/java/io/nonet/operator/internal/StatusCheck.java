@@ -105,6 +105,8 @@ public final class StatusCheck {
         boolean allAnswer = problems.isEmpty() && nodes.stream().noneMatch(StatusCheck::hasSilentAgent);
         if (asksAgents) {
             problems.addAll(agentProblems(nodes, votes, allAnswer));
+            // What takes a whole system away comes before what is wrong with single nodes.
+            problems.addAll(0, lostQuorums(votes));
         }
         Operations.of(cluster).unfinished().forEach(operation -> problems.add(problem(operation)));
         if (!problems.isEmpty() && hasCertificate) {
@@ -167,9 +169,8 @@ public final class StatusCheck {
     private List<String> agentProblems(List<NodeStatus> nodes, Map<Agent, Votes> votes, boolean allAnswer) {
         List<String> problems = new ArrayList<>(agentProblems(nodes));
         Optional<String> silentVault = silentVault(nodes);
-        List<String> lostQuorums = lostQuorums(votes);
         if (allAnswer
-                && lostQuorums.isEmpty()
+                && lostQuorums(votes).isEmpty()
                 && silentVault.isEmpty()
                 && systems.stream().noneMatch(system -> system.hasCutOffAgent(nodes))) {
             List<String> unready = Readiness.of(cluster).problems();
@@ -182,10 +183,9 @@ public final class StatusCheck {
             Agent agent = check.system().agent();
             Votes own = votes.get(agent);
             if (own != null && own.lostQuorum().isEmpty() && check.lacksLeader(nodes)) {
-                problems.add(agent.title() + " is electing a leader.");
+                problems.addFirst(agent.title() + " is electing a leader.");
             }
         }
-        problems.addAll(lostQuorums);
         return problems;
     }
 

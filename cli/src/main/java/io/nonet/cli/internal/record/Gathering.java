@@ -7,14 +7,17 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.RunStarted;
+import io.nonet.observe.Observation.State;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RunFile;
 import io.nonet.observe.internal.RunFileReader;
+import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -60,9 +64,19 @@ record Gathering(KeptRun run, Cluster cluster) {
                 }
             }
         }
+        Set<String> off = new ConcurrentSkipListSet<>();
+        for (NodeSpec node : cluster.topology().nodes()) {
+            tasks.add(() -> {
+                Optional<Machine> machine = Machine.find(cluster, node);
+                if (machine.isEmpty()
+                        || (!machine.get().isUp() && machine.get().silence().isEmpty())) {
+                    off.add(node.name());
+                }
+            });
+        }
         runWithinLimit(tasks);
 
-        List<Observation> notes = new ArrayList<>();
+        List<Observation> notes = new ArrayList<>(silentNodes(off, unread, nomad.hasAnswered()));
         if (!unread.isEmpty()) {
             notes.add(Step.warning(
                     "these logs could not be saved at the end, so they may stop early: " + String.join(", ", unread)));
@@ -87,6 +101,23 @@ record Gathering(KeptRun run, Cluster cluster) {
         }
         notes.add(new Phase("save logs", cluster.timeline().since(start)));
         write(changes.subList(Math.max(0, changes.size() - MOST_CHANGES), changes.size()), notes);
+    }
+
+    /** The machines that are off, and those machines and Nomad servers that gave no answer. */
+    private List<NodeState> silentNodes(Set<String> off, Set<String> unreadLogs, boolean hasNomadAnswered) {
+        List<NodeState> states = new ArrayList<>();
+        for (NodeSpec node : cluster.topology().nodes()) {
+            String name = node.name();
+            if (off.contains(name)) {
+                states.add(new NodeState(name, Optional.empty(), State.DOWN));
+            } else if (unreadLogs.stream().anyMatch(log -> log.startsWith(name + "/"))) {
+                states.add(new NodeState(name, Optional.empty(), State.FROZEN));
+            }
+            if (!hasNomadAnswered && cluster.topology().nomadServers().contains(node)) {
+                states.add(new NodeState(name, Optional.of(Service.NOMAD.label()), State.FROZEN));
+            }
+        }
+        return states;
     }
 
     private String read(Machine machine, Service service) {
