@@ -66,6 +66,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     public static Narrative of(RunReport run) {
         String outcome = outcome(run);
         List<String> story = new ArrayList<>();
+        RehearsalSummary.of(run).ifPresent(rehearsal -> story.addAll(rehearsal.details()));
         if (run.commands().isEmpty()) {
             steps(run, story);
         } else {

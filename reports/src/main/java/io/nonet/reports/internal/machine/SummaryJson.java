@@ -18,6 +18,7 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.StepTime;
 import io.nonet.reports.model.TypedCommand;
+import io.nonet.reports.model.internal.RehearsalSummary;
 import java.util.List;
 
 /** Writes runs as JSON; see {@code docs/formats.md} and the schema {@code summary.schema.json}. */
@@ -67,6 +68,7 @@ public final class SummaryJson {
         if (!run.diagnosis().problems().isEmpty()) {
             json.set("problems", DiagnosisJson.problems(run.diagnosis()));
         }
+        RehearsalSummary.of(run).ifPresent(rehearsal -> json.set("rehearsal", rehearsal.json()));
         if (run.ending().skipped()) {
             json.put("skipped", true);
         }
