@@ -3,12 +3,15 @@ package io.nonet.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.SealFault;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
@@ -48,6 +51,14 @@ class GapsIT {
         assertThat(failures(WithoutVersion.class))
                 .containsOnlyKeys("drains")
                 .hasEntrySatisfying("drains", text -> assertThat(text).contains("Nomad >= 1.11"));
+    }
+
+    @Test
+    void aTaskThatWaitsForASealedVaultFailsOnlyItsOwnTest() {
+        assertThat(failures(WithVault.class))
+                .containsOnlyKeys("startsWhileSealed")
+                .hasEntrySatisfying(
+                        "startsWhileSealed", text -> assertThat(text).contains("Nomad >= 1.10"));
     }
 
     @Test
@@ -145,6 +156,30 @@ class GapsIT {
         static final NonetExtension NONET = NonetExtension.builder()
                 .topology(SmallTopology.WITH_TWO_CLIENTS)
                 .build();
+    }
+
+    @NonetTest(layout = "single", vault = true)
+    static class WithVault {
+        private static final JobFile WORK = new JobFile(
+                "work.nomad", work("main", 0).hcl().replace("config {", "vault { policies = [\"work\"] }\nconfig {"));
+
+        @Test
+        void startsWhileSealed(Cluster cluster) {
+            RunningJob job = RunningJob.run(cluster, WORK);
+            job.awaitCompletion();
+            try (var _ = Chaos.on(cluster).inject(new SealFault("node-0"))) {
+                job.scale(2);
+                Polling.await("a second allocation", Polling.SOON)
+                        .until(() -> job.allocations().size() > 1);
+            }
+            job.awaitCompletion();
+        }
+
+        @Test
+        void startsAfterwards(Cluster cluster) {
+            Chaos.on(cluster).inject(new SealFault("node-0")).close();
+            RunningJob.run(cluster, WORK).awaitCompletion();
+        }
     }
 
     @Testcontainers

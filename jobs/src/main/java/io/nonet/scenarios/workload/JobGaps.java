@@ -3,10 +3,15 @@ package io.nonet.scenarios.workload;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation.Fault;
+import io.nonet.observe.Observation.Fault.Affected;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Step;
+import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.topology.Agent;
@@ -14,6 +19,7 @@ import io.nonet.topology.TopologyParts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -68,9 +74,37 @@ record JobGaps(Cluster cluster, String text, PlannedJob job) {
                                 group,
                                 one -> one.clientStatus().equals("lost")
                                         || one.desiredDescription().contains("lost"));
-            // The allocations do not show these.
-            case VAULT_LOGIN_IS_RETRIED, SILENT_TEMPLATES_NEVER_FAIL, STAGGER_PACES_SYSTEM_UPDATE -> false;
+            case VAULT_LOGIN_IS_RETRIED -> {
+                List<TimedObservation<?>> faults = faultsOfVault();
+                yield !faults.isEmpty() && mayHave(group, one -> wasPlacedDuring(faults, one));
+            }
+            case STAGGER_PACES_SYSTEM_UPDATE ->
+                group.allServices().stream()
+                                .allMatch(service -> service.checks().isEmpty())
+                        && mayHave(group, one -> one.desiredDescription().contains("job update"));
+            // Nothing shows that the retries would have been used up, which takes minutes.
+            case SILENT_TEMPLATES_NEVER_FAIL -> false;
         };
+    }
+
+    /** The stages of the faults that have sealed or hit Vault, in their order. */
+    private List<TimedObservation<?>> faultsOfVault() {
+        return cluster.timeline().snapshot().all().stream()
+                .filter(seen -> seen.observation() instanceof Fault fault
+                        && (fault.kind().equals("seal")
+                                || fault.affected()
+                                        .flatMap(Affected::service)
+                                        .equals(Optional.of(Service.VAULT.label()))))
+                .toList();
+    }
+
+    private static boolean wasPlacedDuring(List<TimedObservation<?>> faults, Allocation allocation) {
+        return faults.reversed().stream()
+                .filter(seen -> allocation.createTime() != null && seen.time().isBefore(allocation.createTime()))
+                .findFirst()
+                .filter(last -> last.observation() instanceof Fault fault
+                        && fault.stage().compareTo(FaultStage.HEALED) < 0)
+                .isPresent();
     }
 
     /** Whether such an allocation exists, or Nomad does not tell. The launches of a periodic or parameterized job count, too. */
