@@ -7,10 +7,10 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Namespaces;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.client.nomad.VariableStub;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.SchedulerReset;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
@@ -29,11 +29,11 @@ final class NomadReset {
         NomadClient nomad = cluster.nomad();
         List<String> found = new ArrayList<>();
         ClusterDirectory.of(cluster).forgetDrained();
-        SchedulerConfiguration initial = AgentSystem.nomad(cluster).timers().initialScheduler();
+        SchedulerReset scheduler = new SchedulerReset(nomad, AgentSystem.nomad(cluster).timers().initialScheduler());
         // First, because changed settings may prevent Nomad from doing the rest.
-        if (!nomad.operator().schedulerConfiguration().equals(initial)) {
+        if (scheduler.isNeeded()) {
             found.add("changed settings of Nomad's scheduler");
-            nomad.operator().setSchedulerConfiguration(initial);
+            scheduler.run();
         }
         NomadClient allNamespaces = nomad.inNamespace("*");
         List<JobStub> jobs = allNamespaces.jobs().list();

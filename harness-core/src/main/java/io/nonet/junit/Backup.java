@@ -5,6 +5,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.SchedulerReset;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Readiness;
@@ -96,10 +97,7 @@ final class Backup {
         return !nomad.jobs().list().isEmpty()
                 || !nomad.variables().list().isEmpty()
                 || cluster.nomad().namespaces().list().size() > 1
-                || !cluster.nomad()
-                        .operator()
-                        .schedulerConfiguration()
-                        .equals(AgentSystem.nomad(cluster).timers().initialScheduler())
+                || new SchedulerReset(cluster.nomad(), AgentSystem.nomad(cluster).timers().initialScheduler()).isNeeded()
                 || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
                         && !cluster.nomad().nodePools().unused().isEmpty())
                 || (VersionFacts.DYNAMIC_HOST_VOLUMES.holdsOnAllServers(cluster.topology())

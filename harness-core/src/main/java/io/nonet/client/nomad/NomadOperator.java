@@ -1,8 +1,11 @@
 package io.nonet.client.nomad;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.HttpApi;
 import io.nonet.client.RaftConfiguration;
+import io.nonet.client.internal.Json;
+import io.nonet.client.internal.JsonNodes;
 
 /** Raft, autopilot and the scheduler. While there is no leader, only a {@linkplain NomadClient#stale stale} client gets answers. */
 public final class NomadOperator {
@@ -36,10 +39,27 @@ public final class NomadOperator {
         return api.get(SCHEDULER).send().as(Scheduler.class).schedulerConfig();
     }
 
-    /** Changes the settings of the scheduler. Evaluations that are already blocked are not tried again because of it. */
+    /**
+     * Changes these settings of the scheduler, and keeps the others that a newer Nomad has. Evaluations that are already blocked are not tried
+     * again because of it.
+     */
     public void setSchedulerConfiguration(SchedulerConfiguration configuration) {
-        api.put(SCHEDULER).json(configuration).send();
+        ObjectNode all = api.get(SCHEDULER).send().as(WholeScheduler.class).schedulerConfig();
+        overwrite(all, Json.MAPPER.valueToTree(configuration));
+        api.put(SCHEDULER).json(all).send();
     }
+
+    private static void overwrite(ObjectNode all, ObjectNode some) {
+        JsonNodes.forEachField(some, (name, value) -> {
+            if (all.get(name) instanceof ObjectNode nested && value instanceof ObjectNode part) {
+                overwrite(nested, part);
+            } else {
+                all.set(name, value);
+            }
+        });
+    }
+
+    private record WholeScheduler(ObjectNode schedulerConfig) {}
 
     private record Scheduler(SchedulerConfiguration schedulerConfig) {}
 }

@@ -140,14 +140,13 @@ public final class AgentTimers {
     }
 
     /** The settings with which Nomad's scheduler begins: {@code default_scheduler_config}, which replaces all defaults. */
-    public SchedulerConfiguration initialScheduler() {
+    public JsonNode initialScheduler() {
         if (!(reports.get(0).at("/Server/DefaultSchedulerConfig") instanceof ObjectNode own)) {
-            return SchedulerConfiguration.DEFAULT;
+            return Json.MAPPER.<ObjectNode>valueToTree(SchedulerConfiguration.DEFAULT)
+                    .put("NodeLimitForFeasibilityChecks", 0);
         }
         String algorithm = own.path("SchedulerAlgorithm").asText();
-        return Json.convert(
-                own.deepCopy().put("SchedulerAlgorithm", algorithm.isEmpty() ? "binpack" : algorithm),
-                SchedulerConfiguration.class);
+        return own.deepCopy().put("SchedulerAlgorithm", algorithm.isEmpty() ? "binpack" : algorithm);
     }
 
     /**

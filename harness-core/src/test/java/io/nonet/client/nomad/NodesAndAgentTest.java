@@ -193,24 +193,26 @@ class NodesAndAgentTest {
     }
 
     @Test
-    void readsAndSetsTheSchedulerConfiguration() {
-        AGENT.answers("""
-                        {"SchedulerConfig":{"SchedulerAlgorithm":"binpack","PreemptionConfig":{
-                        "SystemSchedulerEnabled":true,"SysBatchSchedulerEnabled":false,"BatchSchedulerEnabled":false,
-                        "ServiceSchedulerEnabled":false},"MemoryOversubscriptionEnabled":false,
-                        "RejectJobRegistration":false,"PauseEvalBroker":false,"CreateIndex":5,"ModifyIndex":5},
-                        "Index":5,"KnownLeader":true}""").answers("{\"Updated\":false,\"Index\":9}");
+    void setsTheSchedulerConfigurationAndKeepsWhatANewerNomadAdds() {
+        String stored = """
+                {"SchedulerConfig":{"SchedulerAlgorithm":"binpack","PreemptionConfig":{
+                "SystemSchedulerEnabled":true,"SysBatchSchedulerEnabled":false,"BatchSchedulerEnabled":false,
+                "ServiceSchedulerEnabled":false,"Newer":true},"MemoryOversubscriptionEnabled":false,
+                "RejectJobRegistration":false,"PauseEvalBroker":false,"NodeLimitForFeasibilityChecks":20},
+                "Index":5,"KnownLeader":true}""";
+        AGENT.answers(stored).answers(stored).answers("{\"Updated\":false,\"Index\":9}");
         SchedulerConfiguration configuration = nomad.operator().schedulerConfiguration();
         assertThat(AGENT.asked()).isEqualTo("GET /v1/operator/scheduler/configuration");
         assertThat(configuration).isEqualTo(SchedulerConfiguration.DEFAULT);
         nomad.operator()
                 .setSchedulerConfiguration(
                         configuration.with(configuration.preemptionConfig().withServices(true)));
+        assertThat(AGENT.asked()).isEqualTo("GET /v1/operator/scheduler/configuration");
         assertThat(AGENT.askedWithBody())
                 .isEqualTo("PUT /v1/operator/scheduler/configuration {\"SchedulerAlgorithm\":\"binpack\","
                         + "\"PreemptionConfig\":{\"SystemSchedulerEnabled\":true,\"SysBatchSchedulerEnabled\":false,"
-                        + "\"BatchSchedulerEnabled\":false,\"ServiceSchedulerEnabled\":true},"
+                        + "\"BatchSchedulerEnabled\":false,\"ServiceSchedulerEnabled\":true,\"Newer\":true},"
                         + "\"MemoryOversubscriptionEnabled\":false,\"RejectJobRegistration\":false,"
-                        + "\"PauseEvalBroker\":false}");
+                        + "\"PauseEvalBroker\":false,\"NodeLimitForFeasibilityChecks\":20}");
     }
 }
