@@ -13,6 +13,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
@@ -237,6 +238,37 @@ class TrueWaitsIT {
         await("its crash", LIMIT).until(() -> job.allocations().stream().anyMatch(Allocation::isEnded));
 
         assertThatThrownBy(atTheEnd::run).hasMessageContaining("Exit Code: 3");
+    }
+
+    @Test
+    void aCrashWhileNomadIsDownFailsTheTestAtItsEnd(Cluster cluster) {
+        LateChecks atTheEnd = LateChecks.of(cluster.name()).orElseThrow();
+        String script = "until [ -e /tmp/crash-now ]; do sleep 0.1; done; rm /tmp/crash-now; exit 3";
+        RunningJob job = RunningJob.deploy(cluster, new ShellJob("unheard", QUICK, ONCE, script).file());
+        Machine client = Machine.of(cluster, job.anyClient());
+
+        cluster.topology().nomadServers().forEach(server -> Machine.of(cluster, server).services().killAndKeepDown(Service.NOMAD));
+        client.run(LIMIT, "no crash", List.of("sh", "-c", "touch /tmp/crash-now; while [ -e /tmp/crash-now ]; do sleep 0.1; done"));
+
+        assertThatThrownBy(atTheEnd::run).hasMessageContaining("Exit Code: 3");
+    }
+
+    @Test
+    void aTestMayEndWhileNomadIsDown(Cluster cluster) {
+        LateChecks atTheEnd = LateChecks.of(cluster.name()).orElseThrow();
+        RunningJob job = RunningJob.deploy(cluster, new ShellJob("lasting", QUICK, ONCE, SLEEP).file());
+        NodeSpec client = job.anyClient();
+        Chaos chaos = Chaos.on(cluster);
+        cluster.topology().nomadServers().forEach(server -> chaos.kill(server, Agent.NOMAD));
+
+        atTheEnd.run();
+
+        assertThat(chaos.active()).as("the processes prove it without healing").hasSize(3);
+        chaos.powerOff(client);
+
+        atTheEnd.run();
+
+        assertThat(chaos.active()).as("only Nomad can tell that nothing crashed before the power cut").isEmpty();
     }
 
     @Test

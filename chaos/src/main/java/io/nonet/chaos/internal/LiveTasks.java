@@ -71,6 +71,13 @@ public record LiveTasks(String node, Set<String> lines) {
         return lines.contains(allocation + "/" + task);
     }
 
+    /** Whether one process of the task has run for at least this long. */
+    public boolean hasRunFor(String allocation, String task, Duration time) {
+        String prefix = allocation + "/" + task + "\t";
+        return lines.stream()
+                .anyMatch(line -> line.startsWith(prefix) && Long.parseLong(line.substring(prefix.length())) >= time.toMillis());
+    }
+
     public boolean runsAnyOf(String allocation) {
         return lines.stream().anyMatch(line -> line.startsWith(allocation + "/"));
     }

@@ -1,43 +1,72 @@
 package io.nonet.jobs.internal.health;
 
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.FaultException;
+import io.nonet.chaos.internal.LiveTasks;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.LateChecks;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.FaultStage;
+import io.nonet.observe.Judged;
 import io.nonet.observe.Observation;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Notes;
+import io.nonet.operator.Operator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fails a test at its end if a task exited by itself soon after a wait had accepted it as healthy. Thanks to this late check, the wait need
  * not last until the task is old enough to rule out an early crash.
+ *
+ * <p>A test may end while Nomad is down. Then the processes on the machines show that their tasks have stayed up. If they do not, this heals
+ * the faults of the test, and asks Nomad why. If that fails, too, the test is inconclusive.
  */
 public final class EarlyExitCheck {
     /** Nomad tells of a crash a moment later, and a fault is recorded once it is in place. */
     private static final Duration MOMENT = Duration.ofSeconds(1);
 
+    /** For a machine's boot, an election, and a client's next report. */
+    private static final Duration AFTER_HEALING = Duration.ofMinutes(1);
+
     private final Cluster cluster;
     private final JobVersion version;
-    private final List<String> allocations;
+    private final List<Allocation> young;
     private final Instant since;
     /** A later test of the same set-up has another timeline, which does not explain them. */
     private final Set<Uptime.Crash> judged = new HashSet<>();
 
+    /** When the healthy process of a task was first found missing on its machine. */
+    private final Map<Task, Instant> missedAt = new HashMap<>();
+
     private boolean isOver;
+
+    private record Task(String allocation, String name) {}
 
     private EarlyExitCheck(Cluster cluster, JobVersion version, List<Allocation> young) {
         this.cluster = cluster;
         this.version = version;
-        this.allocations = young.stream().map(Allocation::id).toList();
+        this.young = young;
         this.since = cluster.timeline().instant();
     }
 
@@ -64,26 +93,109 @@ public final class EarlyExitCheck {
         if (isOver) {
             return;
         }
-        isOver = cluster.timeline().instant().isAfter(since.plus(Uptime.SHORTEST_RUN));
-        try {
-            for (Allocation allocation : version.history().allocations()) {
-                if (allocations.contains(allocation.id())) {
-                    version.model().tasksOf(allocation.taskGroup()).stream()
-                            .filter(TaskBlock::lasts)
-                            .forEach(task -> check(allocation, task.name()));
-                }
+        boolean isLastLook = cluster.timeline().instant().isAfter(since.plus(Uptime.SHORTEST_RUN));
+        for (Allocation allocation : allocations()) {
+            if (young.stream().anyMatch(watched -> watched.id().equals(allocation.id()))) {
+                lastingTasks(allocation).forEach(task -> check(allocation, task.name()));
             }
+        }
+        isOver = isLastLook;
+    }
+
+    private List<TaskBlock> lastingTasks(Allocation allocation) {
+        return version.model().tasksOf(allocation.taskGroup()).stream()
+                .filter(TaskBlock::lasts)
+                .toList();
+    }
+
+    /** The job's allocations as Nomad has them; none if the machines show that nothing has crashed. */
+    private List<Allocation> allocations() {
+        try {
+            return version.history().allocations();
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
-            Notes.incident(
-                    cluster.timeline(),
-                    "Cannot check that the tasks of job " + version.spec().id() + " have stayed up: " + e.getMessage());
         }
+        try {
+            Duration watched = Duration.between(since, cluster.timeline().instant());
+            List<Allocation> doubtful = withoutProcessFor(watched);
+            return doubtful.isEmpty() ? List.of() : afterHealing(doubtful);
+        } catch (ConditionTimeoutException | FaultException | MachineException e) {
+            throw new UncheckedTasksError(version.spec().id(), e);
+        }
+    }
+
+    /** The allocations with a task of which no process is seen that is so old. */
+    private List<Allocation> withoutProcessFor(Duration time) {
+        Map<String, Optional<LiveTasks>> looks = Parallel.byItem(
+                young.stream().map(Allocation::nodeName).distinct().toList(),
+                node -> Machine.all(cluster).stream()
+                        .filter(machine -> machine.node().name().equals(node))
+                        .findFirst()
+                        .flatMap(LiveTasks::on));
+        Instant now = cluster.timeline().instant();
+        List<Allocation> doubtful = new ArrayList<>();
+        for (Allocation allocation : young) {
+            Optional<LiveTasks> look = looks.getOrDefault(allocation.nodeName(), Optional.empty());
+            List<TaskBlock> unseen = lastingTasks(allocation).stream()
+                    .filter(task -> look.isEmpty() || !look.get().hasRunFor(allocation.id(), task.name(), time))
+                    .toList();
+            unseen.stream()
+                    .filter(task -> LiveTasks.DRIVERS.contains(task.driver()))
+                    .forEach(task -> missedAt.putIfAbsent(new Task(allocation.id(), task.name()), now));
+            if (!unseen.isEmpty()) {
+                doubtful.add(allocation);
+            }
+        }
+        return doubtful;
+    }
+
+    private List<Allocation> afterHealing(List<Allocation> doubtful) {
+        Notes.incident(
+                cluster.timeline(),
+                "Nomad does not answer at the end of the test, so Nonet heals the test's faults to check that the tasks of job "
+                        + version.spec().id() + " have stayed up");
+        healFaultsOfTest();
+        return Waiting.await("Nomad's report of the tasks")
+                .pollInterval(MOMENT)
+                .atMost(Readiness.of(cluster).withSlack(AFTER_HEALING))
+                .ignoreExceptionsInstanceOf(ClientException.class)
+                .until(() -> version.history().allocations(), now -> doubtful.stream().allMatch(old -> isReported(old, now)));
+    }
+
+    /** Those of a class's set-up are recorded in another run, and stay for its other tests. */
+    private void healFaultsOfTest() {
+        List<String> active = Chaos.on(cluster).active().stream().map(ActiveFault::id).toList();
+        List<Observation.Fault> recorded = cluster.timeline().snapshot().values(Observation.Fault.class);
+        // A run names a fault by its id and its kind.
+        List<String> own = active.stream()
+                .filter(id -> recorded.stream().anyMatch(fault -> fault.stage() == FaultStage.INJECTED && fault.id().startsWith(id + " ")))
+                .toList();
+        if (own.containsAll(active)) {
+            Chaos.on(cluster).healAll();
+        } else {
+            Operator.on(cluster).healIds(own.toArray(String[]::new));
+        }
+    }
+
+    /** Whether the servers have heard what became of an allocation whose process is gone. At first they have only what they knew before. */
+    private boolean isReported(Allocation old, List<Allocation> now) {
+        List<TaskBlock> tasks = lastingTasks(old);
+        if (!tasks.stream().allMatch(task -> LiveTasks.DRIVERS.contains(task.driver()))) {
+            return Readiness.of(cluster).despiteDrains().problems().isEmpty();
+        }
+        return now.stream()
+                .filter(allocation -> allocation.id().equals(old.id()))
+                .allMatch(allocation -> tasks.stream().anyMatch(task -> !isSameRun(old.taskStates().get(task.name()), allocation.taskStates().get(task.name()))));
+    }
+
+    private static boolean isSameRun(@Nullable TaskState old, @Nullable TaskState now) {
+        return old != null && now != null && now.state().equals("running") && Objects.equals(old.startedAt(), now.startedAt());
     }
 
     private void check(Allocation allocation, String task) {
         Optional<TaskState> state = Optional.ofNullable(allocation.taskStates().get(task));
-        for (Uptime.Crash crash : state.map(Uptime::crashes).orElse(List.of())) {
+        for (Uptime.Crash reported : state.map(Uptime::crashes).orElse(List.of())) {
+            Uptime.Crash crash = redated(reported, missedAt.get(new Task(allocation.id(), task)));
             if (crash.life().compareTo(Uptime.SHORTEST_RUN) < 0
                     && crash.time().isAfter(since.minus(MOMENT))
                     && judged.add(crash)
@@ -100,6 +212,14 @@ public final class EarlyExitCheck {
                 throw new AssertionError(cluster.timeline().redaction().apply(failure));
             }
         }
+    }
+
+    /** A client that was down gives an exit the time at which it has learnt of it. */
+    private static Uptime.Crash redated(Uptime.Crash crash, @Nullable Instant missed) {
+        Instant start = crash.time().minus(crash.life());
+        return missed != null && start.isBefore(missed) && missed.isBefore(crash.time())
+                ? new Uptime.Crash(Duration.between(start, missed), missed, crash.exit())
+                : crash;
     }
 
     /** Whether a signal has asked it to end, or the test has done something to its node, its calls or its tasks before. */
@@ -127,5 +247,21 @@ public final class EarlyExitCheck {
                     .orElse(true);
         }
         return seen instanceof Observation.Step step && step.description().startsWith("on " + node + ": ");
+    }
+
+    /** The check could not be made, so the test has not passed. */
+    private static final class UncheckedTasksError extends AssertionError implements Judged {
+        private static final long serialVersionUID = 1L;
+
+        UncheckedTasksError(String job, RuntimeException cause) {
+            super("Cannot check that the tasks of job " + job + " have stayed up: their processes are not the ones that were"
+                            + " healthy, and Nomad does not tell why. " + cause.getMessage()
+                            + "\n  What to do: Let Nomad work again before the test ends.", cause);
+        }
+
+        @Override
+        public Verdict verdict() {
+            return Verdict.INCONCLUSIVE;
+        }
     }
 }
