@@ -6,6 +6,7 @@ import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.cluster.internal.ClusterCredentials;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.Agent;
@@ -192,11 +193,12 @@ public final class AgentRollout {
     }
 
     /** Writes only those that differ, since the needs of jobs may have added to the others. */
-    private static void replace(
+    private void replace(
             Machine machine,
             Map<String, NodeFiles.Text> old,
             Map<String, NodeFiles.Text> next,
             Predicate<String> isMeant) {
+        Operations.of(cluster).noteLastingChange("rehearse");
         List<String> remove = new ArrayList<>(List.of("rm", "-f"));
         old.keySet().stream()
                 .filter(isMeant)

@@ -133,6 +133,7 @@ public final class GossipRotation {
 
     /** A change fails while a member that has died still counts as alive, so it is repeated. */
     private void change(String verb, String placeholder, Consumer<GossipKeyring> call) {
+        Operations.of(cluster).noteLastingChange("rotate gossip");
         NodeSpec server = procedure.leader(system);
         String command = system.agent() == Agent.CONSUL
                 ? "consul keyring -" + verb + "=" + placeholder

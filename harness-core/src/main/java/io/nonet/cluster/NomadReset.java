@@ -29,7 +29,8 @@ final class NomadReset {
         NomadClient nomad = cluster.nomad();
         List<String> found = new ArrayList<>();
         ClusterDirectory.of(cluster).forgetDrained();
-        SchedulerReset scheduler = new SchedulerReset(nomad, AgentSystem.nomad(cluster).timers().initialScheduler());
+        SchedulerReset scheduler =
+                new SchedulerReset(nomad, AgentSystem.nomad(cluster).timers().initialScheduler());
         // First, because changed settings may prevent Nomad from doing the rest.
         if (scheduler.isNeeded()) {
             found.add("changed settings of Nomad's scheduler");

@@ -5,13 +5,13 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.SchedulerReset;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.IgnoredFolder;
+import io.nonet.cluster.internal.SchedulerReset;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.VersionFacts;
@@ -97,7 +97,10 @@ final class Backup {
         return !nomad.jobs().list().isEmpty()
                 || !nomad.variables().list().isEmpty()
                 || cluster.nomad().namespaces().list().size() > 1
-                || new SchedulerReset(cluster.nomad(), AgentSystem.nomad(cluster).timers().initialScheduler()).isNeeded()
+                || new SchedulerReset(
+                                cluster.nomad(),
+                                AgentSystem.nomad(cluster).timers().initialScheduler())
+                        .isNeeded()
                 || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
                         && !cluster.nomad().nodePools().unused().isEmpty())
                 || (VersionFacts.DYNAMIC_HOST_VOLUMES.holdsOnAllServers(cluster.topology())

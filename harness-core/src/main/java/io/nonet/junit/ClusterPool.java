@@ -6,9 +6,11 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.ShutdownHook;
+import io.nonet.cluster.internal.VolumeReset;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
@@ -164,7 +166,8 @@ final class ClusterPool implements AutoCloseable {
 
     /** Whether it would reset a cluster for this request, and launch none. Only for the thread that borrows next. */
     boolean hasRunning(ClusterRequest request) {
-        return attached.isPresent() || (!request.fresh() && shared(request.sharingKey()).name != null);
+        return attached.isPresent()
+                || (!request.fresh() && shared(request.sharingKey()).isReusable());
     }
 
     /** Waits until no other test uses the cluster, prepares it and lends it. Returns false if that would be a deadlock. */
@@ -372,7 +375,7 @@ final class ClusterPool implements AutoCloseable {
                 .join();
     }
 
-    /** The cluster of all tests with the same topology. It is launched for the first one. */
+    /** The cluster of all tests with the same topology. It is launched for the first one, and again after one that has changed it for good. */
     private final class SharedCluster extends ReusedCluster {
         /** The number of test classes that use this cluster. */
         private final AtomicInteger users = new AtomicInteger();
@@ -380,12 +383,22 @@ final class ClusterPool implements AutoCloseable {
         private @Nullable String name;
         /** Why the launch failed. All later tests fail with it at once. */
         private @Nullable RuntimeException launchFailure;
+        /** The operations of the test that had the running cluster last. */
+        private Optional<Operations> lastOperations = Optional.empty();
+
+        private @Nullable VolumeReset volumes;
+
+        private boolean isReusable() {
+            return name != null
+                    && lastOperations.flatMap(Operations::lastingChange).isEmpty();
+        }
 
         @Override
         Cluster prepare(ClusterRequest request, TestRun run) {
             if (launchFailure != null) {
                 throw launchFailure;
             }
+            removeIfChanged(run);
             String current = name == null ? launchShared(request, run) : name;
             try {
                 return reset(current, run);
@@ -396,7 +409,22 @@ final class ClusterPool implements AutoCloseable {
             return reset(launchShared(request, run), run);
         }
 
+        /** An upgrade, a rotation, or a change of settings or nodes takes longer to undo than a launch, if it can be undone at all. */
+        private void removeIfChanged(TestRun run) {
+            String current = name;
+            Optional<String> change = lastOperations.flatMap(Operations::lastingChange);
+            if (current == null || change.isEmpty()) {
+                return;
+            }
+            LOG.info("Replacing cluster {}, which an earlier test has changed: {}", current, change.get());
+            name = null;
+            new Story(run.timeline())
+                    .step("remove the cluster that an earlier test has changed", () -> tryToRemove(current));
+        }
+
         private String launchShared(ClusterRequest request, TestRun run) {
+            lastOperations = Optional.empty();
+            volumes = null;
             try {
                 String launched = launch(request, run);
                 name = launched;
@@ -417,6 +445,12 @@ final class ClusterPool implements AutoCloseable {
             try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                 new ClusterReset(cluster).run(quick::begin);
             }
+            if (volumes == null) {
+                volumes = VolumeReset.ofNew(cluster);
+            } else {
+                volumes.run(cluster);
+            }
+            lastOperations = Optional.of(Operations.of(cluster));
             return cluster;
         }
 

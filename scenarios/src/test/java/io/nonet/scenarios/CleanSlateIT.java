@@ -14,6 +14,7 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
@@ -23,11 +24,21 @@ import io.nonet.observe.Observation.State;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.Timeline;
+import io.nonet.operator.Operator;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.topology.Agent;
+import io.nonet.topology.HostVolume;
+import io.nonet.topology.NodeGroup;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +47,25 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A test finds nothing of what earlier tests left behind on the same cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CleanSlateIT {
     @RegisterExtension
-    static final NonetExtension NONET =
-            NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
+    static final NonetExtension NONET = NonetExtension.builder()
+            .topology(Topology.builder()
+                    .consulServers(1)
+                    .nomadServers(1)
+                    .group(NodeGroup.named("nomad-client")
+                            .runs(Role.NOMAD_CLIENT)
+                            .count(2)
+                            .hostVolume("data", "/srv/my data")
+                            .hostVolume("inner", "/srv/my data/inner")
+                            .hostVolume("shared", HostVolume.SHARED + "/all")
+                            .hostVolume("logs", "/var/log"))
+                    .build())
+            .build();
 
     private static final String JOB = """
             job "left-behind" {
@@ -63,6 +86,9 @@ class CleanSlateIT {
               }
             }
             """;
+
+    private static final String FIND_FILES =
+            "find /srv /mnt /opt /var/log /var/lib/nonet-volumes -name behind 2>/dev/null || true";
 
     private static @Nullable String sharedName;
 
@@ -194,6 +220,65 @@ class CleanSlateIT {
     void findsOneRegistrationOfEachClient(Cluster cluster, NomadClient nomad) {
         assertThat(cluster.name()).isEqualTo(sharedName);
         assertThat(nomad.nodes().list()).hasSize(2).allMatch(NodeStub::isReady);
+    }
+
+    @Test
+    @Order(9)
+    void leavesFilesInVolumes(Cluster cluster, @TempDir Path empty) {
+        String group = "volume \"own\" {\n type = \"host\"\n source = \"own\"\n}";
+        RunningJob.run(
+                cluster,
+                new ShellJob("writer", "", group, ShellJob.SLEEP)
+                        .file()
+                        .withNeeds(JobNeeds.NONE.withHostVolume("/opt/bound", empty)));
+        onClients(cluster, """
+                for folder in '/srv/my data' '/srv/my data/inner' /mnt/nonet-shared/all /var/log /opt/bound /var/lib/nonet-volumes/*; do
+                    [ ! -d "$folder" ] || { mkdir -p "$folder/.left" && touch "$folder/.left/behind"; }
+                done
+                chown 70 '/srv/my data' && chmod 700 '/srv/my data'
+                """);
+        assertThat(onClients(cluster, FIND_FILES)).contains("/opt/bound/", "/nonet-volumes/own/", "/all/");
+    }
+
+    @Test
+    @Order(10)
+    void findsEmptyVolumesAndTheMachinesOwnFiles(Cluster cluster) {
+        assertThat(cluster.name()).isEqualTo(sharedName);
+        assertThat(onClients(cluster, FIND_FILES).lines()).containsOnly("/var/log/.left/behind");
+        assertThat(onClients(cluster, "stat -c '%a %u' '/srv/my data' '/srv/my data/inner' /mnt/nonet-shared/all")
+                        .lines())
+                .containsOnly("777 0");
+        assertThat(onClients(cluster, "ls /var/lib/nonet-volumes 2>/dev/null || true"))
+                .contains("own");
+    }
+
+    @Test
+    @Order(11)
+    void removesANode(Cluster cluster) {
+        NodeChanges.on(cluster).remove(cluster.node("nomad-client-1"));
+    }
+
+    @Test
+    @Order(12)
+    void findsAllNodesAndRotatesAKey(Cluster cluster, Timeline timeline) {
+        assertThat(cluster.topology().nomadClients()).hasSize(2);
+        assertThat(timeline.snapshot().values(Step.class)).noneMatch(step -> step.stage() == StepStage.FAILED);
+        sharedName = cluster.name();
+        Operator.on(cluster).rotateGossip(Agent.CONSUL);
+    }
+
+    @Test
+    @Order(13)
+    void findsANewClusterAfterARotation(Cluster cluster) {
+        assertThat(cluster.name()).isNotEqualTo(sharedName);
+    }
+
+    private static String onClients(Cluster cluster, String script) {
+        return cluster.topology().nomadClients().stream()
+                .map(client -> Machine.of(cluster, client)
+                        .run(Duration.ofSeconds(30), "the script failed", List.of("sh", "-c", script))
+                        .strip())
+                .collect(Collectors.joining("\n"));
     }
 
     private static ConditionFactory await() {

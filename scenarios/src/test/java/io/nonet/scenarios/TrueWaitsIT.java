@@ -247,8 +247,13 @@ class TrueWaitsIT {
         RunningJob job = RunningJob.deploy(cluster, new ShellJob("unheard", QUICK, ONCE, script).file());
         Machine client = Machine.of(cluster, job.anyClient());
 
-        cluster.topology().nomadServers().forEach(server -> Machine.of(cluster, server).services().killAndKeepDown(Service.NOMAD));
-        client.run(LIMIT, "no crash", List.of("sh", "-c", "touch /tmp/crash-now; while [ -e /tmp/crash-now ]; do sleep 0.1; done"));
+        cluster.topology()
+                .nomadServers()
+                .forEach(server -> Machine.of(cluster, server).services().killAndKeepDown(Service.NOMAD));
+        client.run(
+                LIMIT,
+                "no crash",
+                List.of("sh", "-c", "touch /tmp/crash-now; while [ -e /tmp/crash-now ]; do sleep 0.1; done"));
 
         assertThatThrownBy(atTheEnd::run).hasMessageContaining("Exit Code: 3");
     }
@@ -268,7 +273,9 @@ class TrueWaitsIT {
 
         atTheEnd.run();
 
-        assertThat(chaos.active()).as("only Nomad can tell that nothing crashed before the power cut").isEmpty();
+        assertThat(chaos.active())
+                .as("only Nomad can tell that nothing crashed before the power cut")
+                .isEmpty();
     }
 
     @Test

@@ -75,7 +75,8 @@ public record LiveTasks(String node, Set<String> lines) {
     public boolean hasRunFor(String allocation, String task, Duration time) {
         String prefix = allocation + "/" + task + "\t";
         return lines.stream()
-                .anyMatch(line -> line.startsWith(prefix) && Long.parseLong(line.substring(prefix.length())) >= time.toMillis());
+                .anyMatch(line ->
+                        line.startsWith(prefix) && Long.parseLong(line.substring(prefix.length())) >= time.toMillis());
     }
 
     public boolean runsAnyOf(String allocation) {

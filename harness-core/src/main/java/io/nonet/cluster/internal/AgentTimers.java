@@ -142,7 +142,8 @@ public final class AgentTimers {
     /** The settings with which Nomad's scheduler begins: {@code default_scheduler_config}, which replaces all defaults. */
     public JsonNode initialScheduler() {
         if (!(reports.get(0).at("/Server/DefaultSchedulerConfig") instanceof ObjectNode own)) {
-            return Json.MAPPER.<ObjectNode>valueToTree(SchedulerConfiguration.DEFAULT)
+            return Json.MAPPER
+                    .<ObjectNode>valueToTree(SchedulerConfiguration.DEFAULT)
                     .put("NodeLimitForFeasibilityChecks", 0);
         }
         String algorithm = own.path("SchedulerAlgorithm").asText();

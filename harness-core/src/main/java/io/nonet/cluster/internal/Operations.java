@@ -46,6 +46,7 @@ public final class Operations {
     private volatile Optional<UnfinishedOperation> whole = Optional.empty();
 
     private volatile boolean hasBegun;
+    private volatile Optional<String> lastingChange = Optional.empty();
 
     public Operations(Cluster cluster) {
         this.cluster = cluster;
@@ -59,6 +60,16 @@ public final class Operations {
     /** The operations that have begun and not ended, oldest first; also one that is running now. */
     public List<UnfinishedOperation> unfinished() {
         return ClusterDirectory.of(cluster).readUnfinished();
+    }
+
+    /** The last operation that was begun on this object's cluster, such as {@code rotate ca}. No reset undoes it. */
+    public Optional<String> lastingChange() {
+        return lastingChange;
+    }
+
+    /** For a step that changes the cluster for good, and does not go through {@link #run}. */
+    public void noteLastingChange(String words) {
+        lastingChange = Optional.of(words);
     }
 
     /** Runs operations that would be refused otherwise. Each reason is recorded as a warning. */
@@ -119,6 +130,7 @@ public final class Operations {
                 led.addAll(AgentSystem.all(cluster));
                 led.removeAll(leaderless(led));
             }
+            noteLastingChange(operation.toString());
             begin();
             changes.run();
             end(operation);

@@ -18,14 +18,16 @@ class SchedulerResetTest {
 
     @Test
     void restoresAllOfTheUsersOwnSettings() throws IOException {
-        SchedulerReset reset = reset("{'SchedulerAlgorithm':'','NodeLimitForFeasibilityChecks':20,'Newer':'a','CreateIndex':0}");
+        SchedulerReset reset =
+                reset("{'SchedulerAlgorithm':'','NodeLimitForFeasibilityChecks':20,'Newer':'a','CreateIndex':0}");
         stored("{'SchedulerAlgorithm':'spread','NodeLimitForFeasibilityChecks':0,'Newer':'b','CreateIndex':5}");
         AGENT.answers("{}");
 
         reset.run();
 
         AGENT.asked();
-        assertThat(AGENT.askedJson()).isEqualTo(json("{'SchedulerAlgorithm':'binpack','NodeLimitForFeasibilityChecks':20,'Newer':'a'}"));
+        assertThat(AGENT.askedJson())
+                .isEqualTo(json("{'SchedulerAlgorithm':'binpack','NodeLimitForFeasibilityChecks':20,'Newer':'a'}"));
     }
 
     @Test
@@ -36,7 +38,10 @@ class SchedulerResetTest {
         reset("null").run();
 
         AGENT.asked();
-        assertThat(AGENT.askedJson()).isEqualTo(json("{'PauseEvalBroker':false,'Newer':7,'PreemptionConfig':{'ServiceSchedulerEnabled':false,'Newer':true}}"));
+        assertThat(AGENT.askedJson())
+                .isEqualTo(
+                        json(
+                                "{'PauseEvalBroker':false,'Newer':7,'PreemptionConfig':{'ServiceSchedulerEnabled':false,'Newer':true}}"));
     }
 
     @Test
@@ -55,7 +60,8 @@ class SchedulerResetTest {
     private static SchedulerReset reset(String own) throws IOException {
         JsonNode report = json("{'Server':{'DefaultSchedulerConfig':" + own + "}}");
         return new SchedulerReset(
-                NomadClient.at(AGENT.base(), AGENT.tls()), new AgentTimers(Agent.NOMAD, List.of(report), Json.object()).initialScheduler());
+                NomadClient.at(AGENT.base(), AGENT.tls()),
+                new AgentTimers(Agent.NOMAD, List.of(report), Json.object()).initialScheduler());
     }
 
     private static JsonNode json(String text) throws IOException {

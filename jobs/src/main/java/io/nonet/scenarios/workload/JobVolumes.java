@@ -5,6 +5,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.VolumeReset;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Mounts;
@@ -42,6 +43,10 @@ final class JobVolumes {
             done
             true
             """;
+
+    /** Notes those of its arguments that are missing, so that the reset between tests removes them again. */
+    private static final String NOTE_PATHS =
+            "for path; do [ -e \"$path\" ] || printf '%s\\0' \"$path\"; done >>" + VolumeReset.PATHS_OF_JOBS;
 
     /** Makes {@code $1} lead to the shared folder {@code $2}. */
     private static final String LINK = """
@@ -179,7 +184,25 @@ final class JobVolumes {
         return Mounts.folder(name, true);
     }
 
+    private void notePaths() {
+        List<String> paths = Stream.of(
+                        needs.sharing().keySet().stream(),
+                        needs.hostVolumes().keySet().stream(),
+                        groups.stream().flatMap(group -> group.boundPaths().stream()))
+                .flatMap(some -> some)
+                .filter(path -> path.startsWith("/") && !path.matches("/(dev|proc|sys)/.*"))
+                .toList();
+        if (!paths.isEmpty()) {
+            List<String> command = Stream.concat(Stream.of("sh", "-c", NOTE_PATHS, "sh"), paths.stream())
+                    .toList();
+            Parallel.forEach(
+                    clients,
+                    client -> Machine.of(cluster, client).run(TIMEOUT, "cannot note the job's paths", command));
+        }
+    }
+
     private void providePaths() {
+        notePaths();
         needs.sharing().keySet().stream()
                 .filter(path -> path.startsWith("/") && needs.sharingOf(path) == Sharing.SHARED)
                 .sorted()

@@ -159,16 +159,21 @@ public final class EarlyExitCheck {
                 .pollInterval(MOMENT)
                 .atMost(Readiness.of(cluster).withSlack(AFTER_HEALING))
                 .ignoreExceptionsInstanceOf(ClientException.class)
-                .until(() -> version.history().allocations(), now -> doubtful.stream().allMatch(old -> isReported(old, now)));
+                .until(
+                        () -> version.history().allocations(),
+                        now -> doubtful.stream().allMatch(old -> isReported(old, now)));
     }
 
     /** Those of a class's set-up are recorded in another run, and stay for its other tests. */
     private void healFaultsOfTest() {
-        List<String> active = Chaos.on(cluster).active().stream().map(ActiveFault::id).toList();
+        List<String> active =
+                Chaos.on(cluster).active().stream().map(ActiveFault::id).toList();
         List<Observation.Fault> recorded = cluster.timeline().snapshot().values(Observation.Fault.class);
         // A run names a fault by its id and its kind.
         List<String> own = active.stream()
-                .filter(id -> recorded.stream().anyMatch(fault -> fault.stage() == FaultStage.INJECTED && fault.id().startsWith(id + " ")))
+                .filter(id -> recorded.stream()
+                        .anyMatch(fault -> fault.stage() == FaultStage.INJECTED
+                                && fault.id().startsWith(id + " ")))
                 .toList();
         if (own.containsAll(active)) {
             Chaos.on(cluster).healAll();
@@ -185,11 +190,17 @@ public final class EarlyExitCheck {
         }
         return now.stream()
                 .filter(allocation -> allocation.id().equals(old.id()))
-                .allMatch(allocation -> tasks.stream().anyMatch(task -> !isSameRun(old.taskStates().get(task.name()), allocation.taskStates().get(task.name()))));
+                .allMatch(allocation -> tasks.stream()
+                        .anyMatch(task -> !isSameRun(
+                                old.taskStates().get(task.name()),
+                                allocation.taskStates().get(task.name()))));
     }
 
     private static boolean isSameRun(@Nullable TaskState old, @Nullable TaskState now) {
-        return old != null && now != null && now.state().equals("running") && Objects.equals(old.startedAt(), now.startedAt());
+        return old != null
+                && now != null
+                && now.state().equals("running")
+                && Objects.equals(old.startedAt(), now.startedAt());
     }
 
     private void check(Allocation allocation, String task) {
@@ -254,9 +265,12 @@ public final class EarlyExitCheck {
         private static final long serialVersionUID = 1L;
 
         UncheckedTasksError(String job, RuntimeException cause) {
-            super("Cannot check that the tasks of job " + job + " have stayed up: their processes are not the ones that were"
+            super(
+                    "Cannot check that the tasks of job " + job
+                            + " have stayed up: their processes are not the ones that were"
                             + " healthy, and Nomad does not tell why. " + cause.getMessage()
-                            + "\n  What to do: Let Nomad work again before the test ends.", cause);
+                            + "\n  What to do: Let Nomad work again before the test ends.",
+                    cause);
         }
 
         @Override
