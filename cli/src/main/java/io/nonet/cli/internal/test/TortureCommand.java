@@ -24,6 +24,7 @@ import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Evidence;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.RemovalWatch;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cluster.internal.SoleUse;
 import io.nonet.observe.Verdict;
@@ -301,11 +302,12 @@ public final class TortureCommand extends ClusterCommand {
                     + nameOption(name) + ".");
             return ExitCode.FAILED;
         }
+        RemovalWatch watch = context.watch(name);
         SoleUse use = SoleUse.begin(ClusterDirectory.of(cluster));
         try {
             Undisturbed.require(cluster);
             // Earlier problems would be blamed on the schedule.
-            Readiness.of(cluster).await(READY_BEFORE);
+            watch.during(() -> Readiness.of(cluster).await(READY_BEFORE));
             String command = repeatCommand(cluster, scheduleOptions());
             RunRecord record = RunRecord.start(
                     context.workingDirectory().resolve("runs"),
@@ -319,9 +321,11 @@ public final class TortureCommand extends ClusterCommand {
             try {
                 record.folder().attach("schedule.json", ScheduleFile.text(schedule));
                 record.timeline().addListener(new StepPrinter(terminal::say, false));
-                return run(record, noRepair.applyTo(context.attach(name, record.timeline())), schedule);
+                Cluster recorded = noRepair.applyTo(context.attach(name, record.timeline()));
+                return watch.during(() -> run(record, recorded, schedule));
             } catch (RuntimeException e) {
-                record.finish(Verdict.FAILED, String.valueOf(e.getMessage()));
+                record.finish(
+                        watch.hasSeenRemoval() ? Verdict.INCONCLUSIVE : Verdict.FAILED, String.valueOf(e.getMessage()));
                 throw e;
             }
         } finally {
