@@ -1,23 +1,28 @@
 package io.nonet.pipeline.internal;
 
 import io.nonet.docker.internal.LoneMachine;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.AgentChange.Difference;
+import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.change.Suspects;
 import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialOutcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,16 +43,27 @@ final class ChangeCheck {
                 .map(ending -> TrialOutcome.without(job.request(), TrialOutcome.End.JUDGED, ending));
     }
 
-    /** The outcome of a dry run that has found nothing wrong, if some differences were not part of it. */
+    /** The outcome of a dry run that has found nothing wrong, if some differences or settings were not part of it. */
     static Optional<TrialOutcome> gap(ReadJob job) {
-        return job.request()
-                .change()
-                .map(change -> change.differences(false))
-                .filter(left -> !left.isEmpty())
-                .map(left -> TrialOutcome.without(
-                        job.request(),
-                        TrialOutcome.End.JUDGED,
-                        new Ending(Verdict.INCONCLUSIVE, PlannedChange.notRehearsed(left), FindingType.NOT_REHEARSED)));
+        PlannedChange change = job.request().change().orElseThrow();
+        List<Finding> gaps = new ArrayList<>();
+        if (!change.differences(false).isEmpty()) {
+            gaps.add(FindingType.NOT_REHEARSED.finding(PlannedChange.notRehearsed(change.differences(false))));
+        }
+        LeftOutSettings.gaps(change.agents().to())
+                .forEach(words -> gaps.add(FindingType.SETTING_LEFT_OUT.finding(words)));
+        if (gaps.isEmpty()) {
+            return Optional.empty();
+        }
+        TrialResult result = new TrialResult(
+                Verdict.INCONCLUSIVE,
+                String.join("\n", Findings.texts(gaps)),
+                List.of(),
+                List.of(),
+                Substitutes.NONE,
+                gaps);
+        return Optional.of(
+                new TrialOutcome(result, TrialOutcome.End.JUDGED, false, List.of(), List.of(), Optional.empty()));
     }
 
     /** What today's agents refuse as well is not the change's. */

@@ -73,7 +73,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
                 .flatMap(one -> StoredSetting.of(cluster, one).stream())
                 .forEach(setting -> steps.take(
                         "check that the servers use " + setting.change().key(), setting::whyIdle));
-        rehearsal.made().stream()
+        rehearsal.madeOn(rehearsal.changed).stream()
                 .flatMap(one -> KeptOnDisk.of(rehearsal.today, rehearsal.next, one).stream())
                 .forEach(setting -> steps.take(
                         "check that the agents use " + setting.change().key(), () -> setting.whyIdle(cluster)));
