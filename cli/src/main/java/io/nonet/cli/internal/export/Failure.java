@@ -32,6 +32,9 @@ record Failure(List<String> phrases, boolean printedErrors, boolean printed) {
 
     /** Empty if it did not fail, or if the record lacks the words, as that of a command with a terminal does. */
     static Optional<Failure> of(RecordedCommand command, Topology topology) {
+        if (command.outputs().isEmpty() && error(command).isEmpty()) {
+            return Optional.empty();
+        }
         Pattern varying = Pattern.compile(Stream.of(
                                 command.files().keySet().stream(),
                                 topology.nodes().stream().map(NodeSpec::name))

@@ -22,6 +22,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -54,6 +56,10 @@ final class JavaSteps {
 
     private final Set<String> activeFaults = new HashSet<>();
     private final Optional<Step> symptom;
+    /** The steps that injected the faults, by the faults' ids. */
+    private final Map<String, List<Step>> injections = new HashMap<>();
+
+    private int lastInjection;
     private boolean isMarked;
     private boolean repairs = true;
 
@@ -63,6 +69,12 @@ final class JavaSteps {
         this.waits = new StateWaits(replay);
         this.omissions = new ArrayList<>(replay.omissions());
         this.symptom = symptom();
+        for (Step step : replay.steps()) {
+            for (String id : step.injected()) {
+                injections.computeIfAbsent(id, any -> new ArrayList<>()).add(step);
+                lastInjection = step.number();
+            }
+        }
     }
 
     /** Of the steps that look at the cluster after its first change: the last that failed, else the last during a fault, else the last. */
@@ -73,23 +85,40 @@ final class JavaSteps {
                 .mapToInt(Step::number)
                 .findFirst()
                 .orElse(0);
+        Set<Integer> duringFaults = stepsDuringFaults();
         return steps.stream()
                 .filter(step -> step.number() >= first
                         && (step.call().invokes("exec") || step.failure().isPresent()))
                 .max(Comparator.comparing((Step step) -> step.exitCode() != ExitCode.OK)
-                        .thenComparing(this::isDuringFault)
+                        .thenComparing(step -> duringFaults.contains(step.number()))
                         .thenComparingInt(Step::number));
     }
 
-    private boolean isDuringFault(Step look) {
-        Set<String> active = new HashSet<>();
-        for (Step step : replay.steps().subList(0, look.number() - 1)) {
-            active.addAll(step.injected());
-            if (!step.recorded().ended().isAfter(look.recorded().started())) {
-                active.removeIf(id -> step.healsAll() || step.healed().contains(id));
+    /** The numbers of the steps that begin while a fault holds. A step has healed its faults once it has ended. */
+    private Set<Integer> stepsDuringFaults() {
+        Set<Integer> numbers = new HashSet<>();
+        Map<String, Integer> active = new HashMap<>();
+        Queue<Step> running =
+                new PriorityQueue<>(Comparator.comparing(step -> step.recorded().ended()));
+        for (Step step : replay.steps()) {
+            while (!running.isEmpty()
+                    && !running.element()
+                            .recorded()
+                            .ended()
+                            .isAfter(step.recorded().started())) {
+                Step ended = running.remove();
+                ended.healed().forEach(id -> active.remove(id));
+                if (ended.healsAll()) {
+                    active.values().removeIf(number -> number <= ended.number());
+                }
             }
+            if (!active.isEmpty()) {
+                numbers.add(step.number());
+            }
+            step.injected().forEach(id -> active.put(id, step.number()));
+            running.add(step);
         }
-        return !active.isEmpty();
+        return numbers;
     }
 
     /** Call it once. */
@@ -299,10 +328,7 @@ final class JavaSteps {
 
     /** Without a symptom, the place is where the last fault still holds. */
     private void markPlaceBeforeHealing(Step healing) {
-        if (symptom.isEmpty()
-                && replay.steps().stream()
-                        .skip(healing.number())
-                        .allMatch(later -> later.injected().isEmpty())) {
+        if (symptom.isEmpty() && lastInjection <= healing.number()) {
             markPlace();
         }
     }
@@ -387,13 +413,18 @@ final class JavaSteps {
     /** Ids are those of the recorded cluster, so it goes by the results of the steps that injected them. */
     private String healing(Step healing) {
         List<String> faults = new ArrayList<>();
-        for (Step step : replay.steps().subList(0, healing.number() - 1)) {
+        List<Step> earlier = healing.healed().stream()
+                .flatMap(id -> injections.getOrDefault(id, List.of()).stream())
+                .map(Step::number)
+                .filter(number -> number < healing.number())
+                .distinct()
+                .sorted()
+                .map(number -> replay.steps().get(number - 1))
+                .toList();
+        for (Step step : earlier) {
             List<String> ids = step.injected();
             List<String> healed =
                     ids.stream().filter(healing.healed()::contains).toList();
-            if (healed.isEmpty()) {
-                continue;
-            }
             if (step.failure().isPresent() || isInBackground(step)) {
                 omissions.add("Not replayed: step " + healing.number() + " heals a fault of step " + step.number()
                         + ", which has no result in a test.");

@@ -9,6 +9,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides what the node names and IDs in recorded commands refer to when the commands are replayed on a new cluster.
@@ -97,9 +99,18 @@ final class NameBindings {
         return List.copyOf(lookups);
     }
 
-    /** By the names and IDs of the record. */
-    Map<String, Lookup> now() {
-        return Map.copyOf(bindings);
+    /** What the names of nodes and the IDs in a call stand for by now. It leaves out other IDs, of which there may be thousands. */
+    Map<String, Lookup> of(Call call) {
+        return Stream.of(nodes, Piece.names(call.words()), Piece.names(call.texts()))
+                .flatMap(Collection::stream)
+                .filter(bindings::containsKey)
+                .distinct()
+                .collect(Collectors.toUnmodifiableMap(word -> word, this::meaning));
+    }
+
+    /** Whether a name or an ID of the record is looked up by now. */
+    boolean has(String word) {
+        return bindings.containsKey(word);
     }
 
     private void followRoles(int step, Call call, List<String> typed, List<NodesNamed> words, ClusterState state) {
@@ -175,11 +186,12 @@ final class NameBindings {
     /** Only a job that runs on some of the clients tells them apart. */
     private void followJob(int step, String client, List<String> targets, ClusterState state) {
         List<String> clients = names(Role.NOMAD_CLIENT);
-        for (AllocationChanged allocation : state.allocations()) {
-            List<AllocationChanged> running = state.allocations(allocation.job(), ClusterState.RUNNING);
+        for (AllocationChanged allocation : state.running()) {
             if (!allocation.node().equals(client)
-                    || !running.contains(allocation)
-                    || running.stream().map(AllocationChanged::node).toList().containsAll(clients)) {
+                    || state.allocations(allocation.job(), ClusterState.RUNNING).stream()
+                            .map(AllocationChanged::node)
+                            .toList()
+                            .containsAll(clients)) {
                 continue;
             }
             if (hit.contains(client) && bindings.get(client) instanceof Lookup.Allocation) {
@@ -280,8 +292,8 @@ final class NameBindings {
     }
 
     private Optional<Lookup> findAllocationId(int step, String digits, ClusterState state) {
-        for (AllocationChanged allocation : state.allocations()) {
-            if (allocation.allocation().startsWith(digits) && isStable(allocation)) {
+        for (AllocationChanged allocation : state.allocations(digits)) {
+            if (isStable(allocation)) {
                 return Optional.of(ids.computeIfAbsent(allocation.allocation(), any -> {
                     Lookup.Allocation id = allocation(step, allocation, state, true);
                     lookups.add(id);

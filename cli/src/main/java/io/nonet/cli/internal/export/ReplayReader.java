@@ -180,6 +180,7 @@ final class ReplayReader {
     private List<Step> steps(List<TimedObservation<?>> history) {
         NameBindings bindings =
                 new NameBindings(topology, steps.stream().map(Replayed::call).toList(), warnings::add, omissions::add);
+        StateHistory states = new StateHistory(history);
         List<Step> numbered = new ArrayList<>();
         for (Replayed step : steps) {
             int number = numbered.size() + 1;
@@ -187,7 +188,7 @@ final class ReplayReader {
             boolean overlaps = number < steps.size()
                     && steps.get(number).recorded().started().isBefore(recorded.ended());
             List<Lookup.Variable> lookups =
-                    bindings.before(number, step.call(), recorded, new ClusterState(history, recorded.started()));
+                    bindings.before(number, step.call(), recorded, states.at(recorded.started()));
             Optional<Failure> failure = Failure.of(recorded, topology);
             if (failure.isEmpty()
                     && !JobSteps.startsJobs(step.call())
@@ -195,11 +196,11 @@ final class ReplayReader {
                 warnings.add("The record lacks the error of step " + number
                         + ", as when it had a terminal. So another error can pass for it.");
             }
-            numbered.add(new Step(number, step.call(), recorded, overlaps, lookups, bindings.now(), failure));
+            numbered.add(new Step(number, step.call(), recorded, overlaps, lookups, bindings.of(step.call()), failure));
         }
         files.texts()
                 .forEach((path, file) -> Piece.names(List.of(file.text())).stream()
-                        .filter(word -> bindings.now().containsKey(word))
+                        .filter(bindings::has)
                         .forEach(word -> warnings.add("The file " + VisibleText.of(path) + " has " + word
                                 + ", which stays as it is there, while the steps look it up.")));
         return numbered;

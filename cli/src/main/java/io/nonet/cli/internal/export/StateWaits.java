@@ -3,15 +3,17 @@ package io.nonet.cli.internal.export;
 import io.nonet.cli.internal.export.Replay.Step;
 import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.NodesNamed;
-import io.nonet.observe.TimedObservation;
 import io.nonet.topology.Agent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Decides for which cluster states an exported test waits between its steps. These are the states that the original cluster had reached by then. */
 final class StateWaits {
@@ -34,6 +36,13 @@ final class StateWaits {
     record Ready() implements Wait {}
 
     private final Replay replay;
+    private final StateHistory states;
+
+    /** When the steps began that change the cluster. */
+    private final NavigableSet<Instant> changes = new TreeSet<>();
+
+    /** The allocations that were to end by themselves. */
+    private final Set<String> brief = new HashSet<>();
 
     /** What happens to other nodes is chance, and need not happen again. */
     private final Set<String> named = new HashSet<>();
@@ -46,6 +55,14 @@ final class StateWaits {
 
     StateWaits(Replay replay) {
         this.replay = replay;
+        this.states = new StateHistory(replay.history());
+        replay.steps().stream()
+                .filter(step -> step.call().changesCluster())
+                .forEach(step -> changes.add(step.recorded().started()));
+        states.at(Instant.MAX).allocations("").stream()
+                .filter(last -> last.desiredStatus().equals("run")
+                        && Set.of("complete", "failed").contains(last.clientStatus()))
+                .forEach(last -> brief.add(last.allocation()));
         this.known = replay.steps().isEmpty()
                 ? Instant.EPOCH
                 : replay.steps().get(0).recorded().started();
@@ -70,7 +87,7 @@ final class StateWaits {
         ClusterState before = state(known);
         ClusterState now = state(time);
         List<Wait> waits = new ArrayList<>();
-        if (!hasFaults && now.isWhole() && hasBeenBroken(time)) {
+        if (!hasFaults && now.isWhole() && states.hasBeenBroken(lastReady, time)) {
             waits.add(new Ready());
             lastReady = time;
         } else {
@@ -90,13 +107,6 @@ final class StateWaits {
         return waits;
     }
 
-    private boolean hasBeenBroken(Instant time) {
-        return replay.history().stream()
-                .filter(seen -> seen.time().isAfter(lastReady) && seen.time().isBefore(time))
-                .filter(seen -> !(seen.observation() instanceof AllocationChanged))
-                .anyMatch(seen -> !state(seen.time()).isWhole());
-    }
-
     /** A test could miss the few seconds of an election, so it waits only for a loss that lasted. */
     private Optional<Wait> leadership(Agent agent, ClusterState now, Instant time) {
         if (now.leader(agent).isPresent()) {
@@ -107,11 +117,7 @@ final class StateWaits {
         Instant elected = now.lastElection(agent)
                 .orElse(time)
                 .plusSeconds(4L + 4L * replay.topology().raftMultiplier());
-        Optional<Instant> nextChange = replay.steps().stream()
-                .filter(step -> step.call().changesCluster())
-                .map(step -> step.recorded().started())
-                .filter(started -> !started.isBefore(time))
-                .findFirst();
+        Optional<Instant> nextChange = Optional.ofNullable(changes.ceiling(time));
         boolean lasted = state(elected).lastElection(agent).equals(now.lastElection(agent))
                 && state(nextChange.orElse(time)).leader(agent).isEmpty();
         return lasted ? Optional.of(new NoLeader(agent)) : Optional.empty();
@@ -119,18 +125,13 @@ final class StateWaits {
 
     /** The jobs of which an allocation has begun to run, unless it was to end by itself. */
     private List<Running> running(ClusterState now) {
-        ClusterState before = state(allocationsKnown);
-        Set<String> brief = new HashSet<>();
-        state(Instant.MAX).allocations().stream()
-                .filter(last -> last.desiredStatus().equals("run")
-                        && Set.of("complete", "failed").contains(last.clientStatus()))
-                .forEach(last -> brief.add(last.allocation()));
-        return now.allocations().stream()
-                .filter(allocation -> allocation.clientStatus().equals(ClusterState.RUNNING)
-                        && NameBindings.isStable(allocation)
+        Set<String> before = state(allocationsKnown).running().stream()
+                .map(AllocationChanged::allocation)
+                .collect(Collectors.toSet());
+        return now.running().stream()
+                .filter(allocation -> NameBindings.isStable(allocation)
                         && !brief.contains(allocation.allocation())
-                        && before.allocations(allocation.job(), ClusterState.RUNNING).stream()
-                                .noneMatch(old -> old.allocation().equals(allocation.allocation())))
+                        && !before.contains(allocation.allocation()))
                 .map(AllocationChanged::job)
                 .distinct()
                 .map(job -> new Running(
@@ -140,10 +141,7 @@ final class StateWaits {
 
     /** When the cluster last changed between two times; the first if it did not. */
     Instant lastChange(Instant from, Instant to) {
-        return replay.history().stream()
-                .map(TimedObservation::time)
-                .filter(time -> time.isAfter(from) && time.isBefore(to))
-                .reduce(from, (first, last) -> last);
+        return states.lastChange(from, to);
     }
 
     /** When the user gave a command. On a busy host, Java takes about as long to start as the command then takes to connect. */
@@ -161,6 +159,6 @@ final class StateWaits {
     }
 
     private ClusterState state(Instant time) {
-        return new ClusterState(replay.history(), time);
+        return states.at(time);
     }
 }
