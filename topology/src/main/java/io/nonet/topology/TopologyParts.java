@@ -62,8 +62,10 @@ public record TopologyParts(
         requireServers(nodes, !earlierNodes.isEmpty());
         requireUniqueNames(nodes);
         requireNonNull(versions, "versions");
+        // Any other version is named anyway. Leaving it out lets two ways to the same versions give equal topologies.
+        List<Agent> mixed = nodeVersions.stream().map(NodeVersion::agent).toList();
         namedDefaults = namedDefaults.stream()
-                .filter(agent -> versions.of(agent).equals(Versions.DEFAULT.of(agent)))
+                .filter(agent -> versions.of(agent).equals(Versions.DEFAULT.of(agent)) && !mixed.contains(agent))
                 .collect(Collectors.toUnmodifiableSet());
         requireRaftMultiplier(raftMultiplier);
         TopologyRules.requireDrivers(drivers);

@@ -7,6 +7,7 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.TopologyParts;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionRange;
+import io.nonet.topology.Versions;
 import io.nonet.topology.internal.AgentProfiles.Note;
 import io.nonet.topology.internal.AgentProfiles.Outcome;
 import io.nonet.topology.internal.SettingTable.Row;
@@ -108,8 +109,9 @@ public final class LeftOutSettings {
     public static void requireNoneForNamedVersions(Topology topology) {
         TopologyParts parts = TopologyParts.of(topology);
         parts.like()
-                .ifPresent(like -> parts.namedDefaults().stream()
-                        .sorted()
+                .ifPresent(like -> Stream.of(Agent.values())
+                        .filter(agent -> parts.namesVersion(agent)
+                                && topology.versions().of(agent).equals(Versions.DEFAULT.of(agent)))
                         .forEach(agent ->
                                 requireNone(like, agent, topology.versions().of(agent))));
     }
