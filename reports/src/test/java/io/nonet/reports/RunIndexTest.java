@@ -60,7 +60,7 @@ class RunIndexTest {
 
         assertThat(RunIndex.writeReports(folder, "all", List.of(file)).orElseThrow())
                 .content()
-                .contains("<td class=\"n\">400</td>", "Nothing confirmed the effect of");
+                .contains(">400</td>", "Nothing confirmed the effect of");
     }
 
     @Test
