@@ -50,7 +50,7 @@ class TrueWaitsIT {
 
     @Test
     void workThatACutOffClientHasDoneCountsTwice(Cluster cluster) {
-        RunningJob job = RunningJob.run(cluster, new ShellJob("bill", BATCH, "", "sleep 4").file());
+        RunningJob job = RunningJob.run(cluster, new ShellJob("bill", BATCH, "", "sleep 10").file());
 
         try (Injection cut = Chaos.on(cluster).isolate(job.anyClient())) {
             job.awaitCompletion();

@@ -20,8 +20,14 @@ import org.jspecify.annotations.Nullable;
 public final class Topology {
     final TopologyParts parts;
 
+    /** What two equal topologies have in common. Whether a default version was named changes nothing in the cluster. */
+    private final TopologyParts launched;
+
     Topology(TopologyParts parts) {
         this.parts = parts;
+        this.launched = parts.named().isEmpty()
+                ? parts
+                : with(name(), nodes(), versions(), Set.of(), nodeVersions(), parts.earlierNodes()).parts;
     }
 
     /** The default cluster, {@code nonet}: three Consul servers, three Nomad servers, three Nomad clients with all drivers. */
@@ -151,7 +157,7 @@ public final class Topology {
         if (parts.length == 1) {
             others.removeIf(other -> other.agent() == agent);
             Set<Agent> named = EnumSet.of(agent);
-            named.addAll(this.parts.namedDefaults());
+            named.addAll(this.parts.named());
             return with(name(), nodes(), versions().with(agent, version), named, others, this.parts.earlierNodes());
         }
         others.add(new NodeVersion(agent, parts[0], parts[1]));
@@ -213,7 +219,7 @@ public final class Topology {
                 name(),
                 others,
                 versions(),
-                parts.namedDefaults(),
+                parts.named(),
                 nodeVersions().stream()
                         .filter(version -> version.isOfRole() || others.stream().anyMatch(version::appliesTo))
                         .toList(),
@@ -221,7 +227,7 @@ public final class Topology {
     }
 
     private Topology with(String otherName, List<NodeVersion> others) {
-        return with(otherName, nodes(), versions(), parts.namedDefaults(), others, parts.earlierNodes());
+        return with(otherName, nodes(), versions(), parts.named(), others, parts.earlierNodes());
     }
 
     private Topology with(
@@ -404,12 +410,12 @@ public final class Topology {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Topology topology && parts.equals(topology.parts);
+        return other instanceof Topology topology && launched.equals(topology.launched);
     }
 
     @Override
     public int hashCode() {
-        return parts.hashCode();
+        return launched.hashCode();
     }
 
     @Override

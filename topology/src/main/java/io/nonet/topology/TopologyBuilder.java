@@ -53,7 +53,7 @@ public final class TopologyBuilder {
     private String region = "global";
     private Optional<Subnet> subnet = Optional.empty();
     private Versions versions = Versions.DEFAULT;
-    private Set<Agent> namedDefaults = Set.of();
+    private Set<Agent> named = Set.of();
     private int raftMultiplier = 1;
     private Optional<AgentProfiles> like = Optional.empty();
     private Set<Driver> drivers = EnumSet.allOf(Driver.class);
@@ -94,7 +94,7 @@ public final class TopologyBuilder {
         region = topology.region();
         subnet = topology.subnet();
         versions = topology.versions();
-        namedDefaults = topology.parts.namedDefaults();
+        named = topology.parts.named();
         raftMultiplier = topology.raftMultiplier();
         drivers = topology.drivers();
         like = TopologyParts.of(topology).like();
@@ -288,7 +288,7 @@ public final class TopologyBuilder {
     /** The versions of the agents on all nodes. */
     public TopologyBuilder versions(Versions value) {
         versions = requireNonNull(value, "versions");
-        namedDefaults = Set.of(Agent.values());
+        named = Set.of(Agent.values());
         nodeVersions.clear();
         versionChanges.clear();
         return this;
@@ -344,7 +344,7 @@ public final class TopologyBuilder {
                         subnet,
                         nodes(),
                         versions,
-                        namedDefaults,
+                        named,
                         raftMultiplier,
                         drivers,
                         files,

@@ -11,12 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The checked values of a {@link Topology}, which describes most of them. For Nonet's own modules only.
  *
- * @param namedDefaults the agents whose default version the user has asked for by its number; see {@link #namesVersion}
+ * @param named the agents whose version the user has asked for by its number; see {@link #namesVersion}
  * @param earlierNodes the nodes at the launch, and after each change but the last; empty unless {@link Topology#withNodes} made it
  * @param like present if {@link TopologyBuilder#like} has given the agents the user's behaviour
  */
@@ -27,7 +26,7 @@ public record TopologyParts(
         Optional<Subnet> subnet,
         List<NodeSpec> nodes,
         Versions versions,
-        Set<Agent> namedDefaults,
+        Set<Agent> named,
         int raftMultiplier,
         Set<Driver> drivers,
         List<ConfigurationFile> configuration,
@@ -62,11 +61,7 @@ public record TopologyParts(
         requireServers(nodes, !earlierNodes.isEmpty());
         requireUniqueNames(nodes);
         requireNonNull(versions, "versions");
-        // Any other version is named anyway. Leaving it out lets two ways to the same versions give equal topologies.
-        List<Agent> mixed = nodeVersions.stream().map(NodeVersion::agent).toList();
-        namedDefaults = namedDefaults.stream()
-                .filter(agent -> versions.of(agent).equals(Versions.DEFAULT.of(agent)) && !mixed.contains(agent))
-                .collect(Collectors.toUnmodifiableSet());
+        named = Set.copyOf(named);
         requireRaftMultiplier(raftMultiplier);
         TopologyRules.requireDrivers(drivers);
         // An ordered set, so that the same topology always gives the same files.
@@ -96,7 +91,7 @@ public record TopologyParts(
 
     /** Whether the user has said which version of an agent they run. If not, the default version stands in for a current one. */
     public boolean namesVersion(Agent agent) {
-        return namedDefaults.contains(agent)
+        return named.contains(agent)
                 || !versions.of(agent).equals(Versions.DEFAULT.of(agent))
                 || nodeVersions.stream().anyMatch(version -> version.agent() == agent);
     }

@@ -49,9 +49,9 @@ public final class TopologyText {
                 .put("raft-multiplier", topology.raftMultiplier());
         label.set("drivers", JSON.valueToTree(topology.drivers()));
         label.set("node-versions", JSON.valueToTree(topology.nodeVersions()));
-        TopologyParts.of(topology).namedDefaults().stream()
+        TopologyParts.of(topology).named().stream()
                 .sorted()
-                .forEach(agent -> label.withArray("named-defaults").add(agent.name()));
+                .forEach(agent -> label.withArray("named-versions").add(agent.name()));
         if (topology.acl()) {
             label.put("acl", true);
         }
@@ -203,7 +203,7 @@ public final class TopologyText {
                             new Versions(
                                     label.path("consul").asText(),
                                     label.path("nomad").asText()),
-                            Set.of(JSON.convertValue(label.withArray("named-defaults"), Agent[].class)),
+                            Set.of(JSON.convertValue(label.withArray("named-versions"), Agent[].class)),
                             label.path("raft-multiplier").asInt(),
                             Set.of(JSON.convertValue(label.withArray("drivers"), Driver[].class)),
                             List.of(),

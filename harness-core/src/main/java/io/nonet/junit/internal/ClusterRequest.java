@@ -304,8 +304,8 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
                 .collect(Collectors.joining(", "));
     }
 
-    /** Tests with equal keys share a cluster. This is the topology without its name. */
+    /** Tests with equal keys share a cluster. This is the topology without its name, apart for tests that have named their Nomad. */
     public Topology sharingKey() {
-        return topology.withName("any");
+        return topology.withName(TopologyParts.of(topology).namesVersion(Agent.NOMAD) ? "named" : "any");
     }
 }

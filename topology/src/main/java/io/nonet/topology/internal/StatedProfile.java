@@ -87,7 +87,7 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
                         topology.subnet(),
                         nodes,
                         topology.versions(),
-                        TopologyParts.of(topology).namedDefaults(),
+                        TopologyParts.of(topology).named(),
                         raftMultiplier,
                         topology.drivers(),
                         topology.configuration(),

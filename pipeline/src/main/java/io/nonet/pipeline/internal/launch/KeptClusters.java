@@ -5,7 +5,9 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.junit.ReusableCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyParts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,9 +63,8 @@ final class KeptClusters {
 
     /** One that is kept, or else one that its first run will launch. */
     ReusableCluster take(Topology shape) {
-        Optional<ReusableCluster> kept = free.stream()
-                .filter(cluster -> cluster.topology().equals(shape))
-                .findFirst();
+        Optional<ReusableCluster> kept =
+                free.stream().filter(cluster -> fits(cluster, shape)).findFirst();
         if (kept.isPresent()) {
             free.remove(kept.get());
             return kept.get();
@@ -74,7 +75,14 @@ final class KeptClusters {
     }
 
     boolean has(Topology shape) {
-        return all.stream().anyMatch(cluster -> cluster.topology().equals(shape));
+        return all.stream().anyMatch(cluster -> fits(cluster, shape));
+    }
+
+    /** A job's verdict depends on whether the version of its cluster was named. */
+    private static boolean fits(ReusableCluster cluster, Topology shape) {
+        return cluster.topology().equals(shape)
+                && TopologyParts.of(cluster.topology()).namesVersion(Agent.NOMAD)
+                        == TopologyParts.of(shape).namesVersion(Agent.NOMAD);
     }
 
     void removeAll() {
