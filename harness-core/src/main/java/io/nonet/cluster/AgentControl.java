@@ -10,7 +10,9 @@ import io.nonet.topology.NodeSpec;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The operations on a running cluster that differ between Consul and Nomad: API calls, tokens, readiness checks and the reset between
@@ -52,6 +54,6 @@ interface AgentControl {
     /** What must hold in a ready cluster, besides an agreed leader and healthy servers. Cheap checks come first. */
     List<Readiness.Condition> conditions();
 
-    /** Begins to remove what tests have left behind, and returns what there was. */
-    List<String> removeLeftovers();
+    /** See {@link AgentSystem#removeLeftovers}. */
+    List<String> removeLeftovers(Map<String, Set<String>> registrations);
 }

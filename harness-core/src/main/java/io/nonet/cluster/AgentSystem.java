@@ -71,25 +71,21 @@ public class AgentSystem {
         this.control = AgentControl.of(cluster, agent);
     }
 
-    /**
-     * Consul as a whole.
-     *
-     * @throws EnvironmentUnusableException if the cluster has none
-     */
     public static AgentSystem consul(Cluster cluster) {
-        ClusterParts.of(cluster).requireConsul();
-        return new AgentSystem(cluster, Agent.CONSUL);
+        return of(cluster, Agent.CONSUL);
     }
 
     public static AgentSystem nomad(Cluster cluster) {
-        return new AgentSystem(cluster, Agent.NOMAD);
+        return of(cluster, Agent.NOMAD);
     }
 
+    /** @throws EnvironmentUnusableException if the cluster leaves this agent out */
     public static AgentSystem of(Cluster cluster, Agent agent) {
-        return agent == Agent.CONSUL ? consul(cluster) : nomad(cluster);
+        ClusterParts.of(cluster).require(agent);
+        return new AgentSystem(cluster, agent);
     }
 
-    /** Consul, if the cluster has that, and Nomad. */
+    /** Those of Consul and Nomad that the cluster has, in this order. */
     public static List<AgentSystem> all(Cluster cluster) {
         return cluster.topology().agents().stream()
                 .map(agent -> new AgentSystem(cluster, agent))
@@ -482,10 +478,11 @@ public class AgentSystem {
     /**
      * Begins to remove what tests have left behind, such as jobs and keys, and creates again those of Nonet's tokens that were deleted.
      *
+     * @param registrations the ids of services and checks that stay, by their nodes' names
      * @return what there was; call it again until that is nothing
      */
-    public List<String> removeLeftovers() {
-        return control.removeLeftovers();
+    public List<String> removeLeftovers(Map<String, Set<String>> registrations) {
+        return control.removeLeftovers(registrations);
     }
 
     /** With ACLs, creates again those of Nonet's tokens that were deleted, with the same secrets. Needs a leader, and all agents. */

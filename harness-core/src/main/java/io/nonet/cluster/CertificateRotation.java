@@ -86,7 +86,7 @@ public final class CertificateRotation {
 
     private void requirePossible(List<NodeSpec> nodes, Nomad how) {
         requireNoneFrozen(nodes);
-        if (how == Nomad.RESTART) {
+        if (how == Nomad.RESTART && cluster.topology().hasNomad()) {
             List<NodeSpec> restarted = nodes.stream()
                     .filter(node -> running(node).stream().anyMatch(system -> system.agent() == Agent.NOMAD))
                     .toList();
@@ -97,7 +97,8 @@ public final class CertificateRotation {
     private void giveAll(List<NodeSpec> nodes, Authority authority, Optional<Duration> lifetime, Nomad how) {
         // A certificate that is meant to expire may do so before the cluster is ready.
         Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent() ? () -> {} : procedure.recovery();
-        List<NodeSpec> inOrder = new ArrayList<>(AgentSystem.nomad(cluster).inRollingOrder(nodes));
+        List<NodeSpec> inOrder =
+                new ArrayList<>(AgentSystem.all(cluster).getLast().inRollingOrder(nodes));
         nodes.stream().filter(node -> !inOrder.contains(node)).forEach(inOrder::add);
         for (NodeSpec node : inOrder) {
             give(node, authority, lifetime.orElse(rest(authority)), how);

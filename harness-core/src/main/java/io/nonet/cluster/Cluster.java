@@ -119,6 +119,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private NodeSpec requireNomadOn(String node) {
+        parts.require(Agent.NOMAD);
         NodeSpec known = topology().node(node);
         if (!known.runs(Agent.NOMAD)) {
             String others = topology().nomadNodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
@@ -128,7 +129,11 @@ public final class Cluster implements AutoCloseable {
         return known;
     }
 
-    /** Returns a client for any Nomad server, which is chosen as for {@link #consul()}. */
+    /**
+     * Returns a client for any Nomad server, which is chosen as for {@link #consul()}.
+     *
+     * @throws EnvironmentUnusableException if the cluster has no Nomad
+     */
     public NomadClient nomad() {
         return parts.clients().nomad(ClusterClients.ANY_SERVER);
     }
@@ -140,7 +145,7 @@ public final class Cluster implements AutoCloseable {
      * @throws EnvironmentUnusableException if the cluster has no Consul
      */
     public Endpoint consulEndpoint(String node) {
-        parts.requireConsul();
+        parts.require(Agent.CONSUL);
         return new Endpoint(this, topology().node(node), Agent.CONSUL);
     }
 
@@ -234,7 +239,7 @@ public final class Cluster implements AutoCloseable {
      * which leaves the container running. Safe to repeat with the same arguments.
      *
      * <p>A container of Nonet's listens at the service's address, and passes each connection through Docker's API. So your container does not
-     * join the cluster's network. If you stop it, calls are reset; after {@code start()} they reach the new one. Your server also sees a few
+     * join the cluster's network. If you stop it, calls are refused; after {@code start()} they reach the new one. Your server also sees a few
      * connections of Nonet's, which send nothing, or only line feeds.
      *
      * @param name the service's name, such as {@code db}

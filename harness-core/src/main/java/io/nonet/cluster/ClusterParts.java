@@ -10,6 +10,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,11 @@ public final class ClusterParts {
         return exposures;
     }
 
+    /** When a server that a test has exposed first closed its port. */
+    public Optional<Instant> exposureClosedAt() {
+        return exposures.firstRefusal();
+    }
+
     DnsEndpoints dns() {
         return dns;
     }
@@ -121,11 +127,13 @@ public final class ClusterParts {
                         "Launch one with --vault, or with vault: true in its topology file."));
     }
 
-    public void requireConsul() {
-        if (!topology.hasConsul()) {
+    /** @throws EnvironmentUnusableException if the cluster leaves this agent out */
+    public void require(Agent agent) {
+        if (!topology.agents().contains(agent)) {
             throw new EnvironmentUnusableException(
-                    "Cluster " + topology.name() + " has no Consul.",
-                    "Launch one without --no-consul, and without consul: false in its topology file.");
+                    "Cluster " + topology.name() + " has no " + agent.title() + ".",
+                    "Launch one without --no-%1$s, without no%2$s in @NonetTest, and without %1$s: false in its topology file."
+                            .formatted(agent.label(), agent.title()));
         }
     }
 

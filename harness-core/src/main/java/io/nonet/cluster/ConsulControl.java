@@ -22,7 +22,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Implements {@link AgentControl} for the Consul agents of a running cluster. */
 record ConsulControl(Cluster cluster) implements AgentControl {
@@ -185,10 +187,10 @@ record ConsulControl(Cluster cluster) implements AgentControl {
     }
 
     @Override
-    public List<String> removeLeftovers() {
+    public List<String> removeLeftovers(Map<String, Set<String>> registrations) {
         if (!missingTokens().isEmpty()) {
             createTokens();
         }
-        return new ConsulReset(cluster).run();
+        return new ConsulReset(cluster, registrations).run();
     }
 }

@@ -1,6 +1,6 @@
 package io.nonet.cluster;
 
-import io.nonet.client.ApiException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.consul.AgentServices;
 import io.nonet.client.consul.CatalogNode;
 import io.nonet.client.consul.CatalogService;
@@ -11,9 +11,15 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.VaultServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/** Removes what tests have left in Consul. */
-record ConsulReset(Cluster cluster) {
+/**
+ * Removes what tests have left in Consul.
+ *
+ * @param kept the ids of the services and checks that the agents' own files register, by their nodes' names
+ */
+record ConsulReset(Cluster cluster, Map<String, Set<String>> kept) {
     /** The kinds of Consul's configuration entries. Those that depend on others come first. */
     private static final List<String> ENTRY_KINDS = List.of(
             "ingress-gateway",
@@ -48,13 +54,13 @@ record ConsulReset(Cluster cluster) {
         List<CatalogService> services = consul.catalog().services().keySet().stream()
                 .filter(name -> !AgentSystem.OWN_SERVICES.contains(name))
                 .flatMap(name -> consul.catalog().service(name).stream())
-                .filter(service -> !service.serviceId().equals(VaultServer.SERVICE_ID))
+                .filter(service -> !stays(service.node(), service.serviceId()))
                 .toList();
         services.forEach(service -> {
             found.add("Consul's service " + service.serviceId() + " on " + service.node());
             deregister(service);
         });
-        Parallel.map(cluster.topology().nodes(), this::removeChecks).forEach(found::addAll);
+        Parallel.map(cluster.topology().nodes(), this::removeAtAgent).forEach(found::addAll);
         if (cluster.topology().connect()) {
             ENTRY_KINDS.forEach(kind -> consul.connect().entries(kind).forEach(name -> {
                 found.add("Consul's " + kind + " " + name);
@@ -64,25 +70,51 @@ record ConsulReset(Cluster cluster) {
         return found;
     }
 
-    private void deregister(CatalogService service) {
-        AgentServices agent =
-                cluster.consul(cluster.topology().node(service.node())).services();
-        try {
-            agent.deregister(service.serviceId());
-        } catch (ApiException e) {
-            // Nomad deregisters the services of its tasks, and may have been faster.
-            if (e.status() != 404) {
-                throw e;
-            }
-        }
+    private boolean stays(String node, String id) {
+        return id.equals(VaultServer.SERVICE_ID)
+                || kept.getOrDefault(node, Set.of()).contains(id);
     }
 
-    /** Removes a node's own checks, and ends maintenance modes. Other checks of services disappear with their services. */
-    private List<String> removeChecks(NodeSpec node) {
+    /** The agent does not know a service that a test has written straight into the catalog. */
+    private void deregister(CatalogService service) {
+        deregister(cluster.topology().node(service.node()), service.serviceId());
+        cluster.consul()
+                .api()
+                .put("/v1/catalog/deregister")
+                .json(Map.of("Node", service.node(), "ServiceID", service.serviceId()))
+                .send();
+    }
+
+    private void deregister(NodeSpec node, String serviceId) {
+        // Nomad deregisters the services of its tasks, and may have been faster.
+        cluster.consul(node)
+                .api()
+                .put("/v1/agent/service/deregister/{service}", serviceId)
+                .accepting(404)
+                .send();
+    }
+
+    /** Removes the services that the catalog does not have yet and the node's own checks, and ends maintenance modes. */
+    private List<String> removeAtAgent(NodeSpec node) {
         AgentServices agent = cluster.consul(node).services();
         List<String> found = new ArrayList<>();
+        cluster.consul(node)
+                .api()
+                .get("/v1/agent/services")
+                .send()
+                .mapOf(JsonNode.class)
+                .forEach((id, service) -> {
+                    if (!AgentSystem.OWN_SERVICES.contains(
+                                    service.path("Service").asText())
+                            && !stays(node.name(), id)) {
+                        found.add("Consul's service " + id + " on " + node.name());
+                        deregister(node, id);
+                    }
+                });
         for (HealthCheck check : agent.checks().values()) {
-            if (check.serviceId().isEmpty() || check.checkId().startsWith("_service_maintenance")) {
+            if (check.serviceId().isEmpty()
+                    ? !stays(node.name(), check.checkId())
+                    : check.checkId().startsWith("_service_maintenance")) {
                 found.add("Consul's check " + check.checkId() + " on " + node.name());
                 agent.deregisterCheck(check.checkId());
             }

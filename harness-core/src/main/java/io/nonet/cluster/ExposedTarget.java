@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
 /**
@@ -46,6 +47,23 @@ sealed interface ExposedTarget extends Gateways.Target {
                 } catch (IOException e) {
                     throw refused;
                 }
+            }
+        }
+
+        /** Linux lets nobody bind a port that has a listener. macOS refuses only the listener's own address. */
+        @Override
+        public boolean mayBeClosed(boolean hadSilentCall) {
+            return Stream.of("127.0.0.1", "0.0.0.0", "::1").noneMatch(this::isTaken);
+        }
+
+        private boolean isTaken(String address) {
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress(address, port));
+                return false;
+            } catch (IOException e) {
+                // Other errors are those of a host without IPv6, and of a port that only root may bind.
+                return String.valueOf(e.getMessage()).contains("in use");
             }
         }
 
@@ -126,7 +144,7 @@ sealed interface ExposedTarget extends Gateways.Target {
                         "the container does not publish port " + port + "; it exposes " + container.getExposedPorts(),
                         "Choose one of these, or add " + port + " to withExposedPorts before you start it.");
             }
-            if (!staysOpen()) {
+            if (!accepts()) {
                 throw refused(
                         name,
                         "nothing listens on port " + port + " of the container, which is published at " + address,
@@ -134,7 +152,13 @@ sealed interface ExposedTarget extends Gateways.Target {
             }
         }
 
-        private boolean staysOpen() {
+        @Override
+        public boolean mayBeClosed(boolean hadSilentCall) {
+            return hadSilentCall || !container.isRunning();
+        }
+
+        @Override
+        public boolean accepts() {
             try (Socket socket = connect()) {
                 socket.setSoTimeout(OPEN_MILLIS);
                 try {

@@ -10,6 +10,8 @@ import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.NodeSpec;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -134,6 +136,13 @@ final class Exposures {
             // A server that is down answers no query either.
             return false;
         }
+    }
+
+    /** When one of the exposed servers first closed its port. */
+    synchronized Optional<Instant> firstRefusal() {
+        return exposed.values().stream()
+                .flatMap(exposure -> exposure.gateway().firstRefusal().get().stream())
+                .min(Comparator.naturalOrder());
     }
 
     private static boolean isExposedNode(String node) {

@@ -29,7 +29,7 @@ final class IdentityRenewal {
     /** Renews the identities, and only warns if that fails, since the clients work for now. */
     static void run(Cluster cluster) {
         List<NodeSpec> clients = withIdentities(cluster.topology()).stream()
-                .filter(AgentSystem.nomad(cluster)::answers)
+                .filter(client -> AgentSystem.nomad(cluster).answers(client))
                 .toList();
         if (clients.isEmpty()) {
             return;

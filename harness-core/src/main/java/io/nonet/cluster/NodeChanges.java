@@ -69,9 +69,7 @@ public final class NodeChanges {
     /** Adds a node that has only this role, like the last such node if there is one. Returns it. */
     public NodeSpec add(Role role) {
         Topology topology = cluster.topology();
-        if (role == Role.CONSUL_SERVER) {
-            var _ = AgentSystem.consul(cluster);
-        }
+        ClusterParts.of(cluster).require(role.runsNomad() ? Agent.NOMAD : Agent.CONSUL);
         NodeSpec plain = new NodeSpec(role == Role.CONSUL_SERVER ? "consul-0" : role.label() + "-0", role);
         return add(topology.nodes(role).stream()
                 .filter(node -> node.roles().size() == 1)

@@ -38,8 +38,11 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
 
     /** Moves a client's tasks to others, for up to 30 s. */
     void drain() {
+        if (!node.is(Role.NOMAD_CLIENT)) {
+            return;
+        }
         AgentSystem nomad = AgentSystem.nomad(cluster);
-        if (node.is(Role.NOMAD_CLIENT) && nomad.answers(node) && Reachability.hasLeader(cluster, nomad, node)) {
+        if (nomad.answers(node) && Reachability.hasLeader(cluster, nomad, node)) {
             nomad.selfDeclaredLeader()
                     .ifPresent(leader -> cluster.nomad(leader)
                             .nodes()
@@ -52,7 +55,7 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
     /** Lets those agents leave that can. The others then know at once that they are gone, and accept another address for the name. */
     void leave() {
         NodeShell shell = cluster.shell(node);
-        if (canLeave(AgentSystem.nomad(cluster))) {
+        if (node.runs(Agent.NOMAD) && canLeave(AgentSystem.nomad(cluster))) {
             leaveNomad();
         }
         if (cluster.topology().hasConsul() && canLeave(AgentSystem.consul(cluster))) {
@@ -84,10 +87,10 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
      * only when it next compares Raft with gossip, which it does once a minute.
      */
     void rejoinNomad() {
-        AgentSystem nomad = AgentSystem.nomad(cluster);
         if (!node.is(Role.NOMAD_SERVER)) {
             return;
         }
+        AgentSystem nomad = AgentSystem.nomad(cluster);
         String address = Machine.of(cluster, node).address();
         Supplier<Optional<String>> missing = () -> nomad.selfDeclaredLeader()
                 .filter(leader -> member(nomad, leader)

@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.NodeReset;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
@@ -29,12 +30,21 @@ public final class NodeShell {
      * @throws MachineException if it fails
      */
     public String run(String command) {
-        return new Procedure(cluster).step(described(command), () -> unrecorded(command));
+        return new Procedure(cluster)
+                .step(
+                        described(command),
+                        () -> Machine.of(cluster, node).run(LIMIT, "'" + command + "' fails", marked(command)));
     }
 
     /** Runs a command that may fail, and returns its result. */
     public ExecResult attempt(String command) {
-        return new Procedure(cluster).step(described(command), () -> exec(command));
+        return new Procedure(cluster)
+                .step(described(command), () -> Machine.of(cluster, node).exec(LIMIT, marked(command)));
+    }
+
+    /** The reset between tests ends what such a command leaves running. */
+    private static List<String> marked(String command) {
+        return List.of("env", NodeReset.OF_A_SHELL + "=1", "sh", "-c", command);
     }
 
     /** Writes a file that only root can read. The step names its path, and not its content. */

@@ -267,7 +267,7 @@ record NomadControl(Cluster cluster) implements AgentControl {
     }
 
     @Override
-    public List<String> removeLeftovers() {
+    public List<String> removeLeftovers(Map<String, Set<String>> registrations) {
         return NomadReset.run(cluster);
     }
 }

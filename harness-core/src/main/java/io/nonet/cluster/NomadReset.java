@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
+import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.HostVolumes.Volume;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Namespaces;
@@ -16,6 +17,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Removes what tests have left in Nomad. */
 final class NomadReset {
@@ -73,7 +75,29 @@ final class NomadReset {
             nomad.collectGarbage();
             return found;
         }
-        return removeUnused(cluster.topology(), nomad);
+        List<String> evaluations = removeEvaluations(nomad, scheduler);
+        return evaluations.isEmpty() ? removeUnused(cluster.topology(), nomad) : evaluations;
+    }
+
+    /**
+     * One that waits for its time, as for a delayed reschedule, outlives its job, and would count for the next job of that name. Nomad deletes
+     * it only while scheduling is paused. The next round ends the pause.
+     */
+    private static List<String> removeEvaluations(NomadClient nomad, SchedulerReset scheduler) {
+        List<Evaluation> all = nomad.inNamespace("*").evaluations().list();
+        if (all.stream().anyMatch(one -> one.status().matches("pending|blocked"))) {
+            scheduler.pause();
+            nomad.api()
+                    .delete("/v1/evaluations")
+                    .json(Map.of("EvalIDs", all.stream().map(Evaluation::id).toList()))
+                    .send();
+        } else if (!all.isEmpty()) {
+            nomad.collectGarbage();
+        }
+        return all.stream()
+                .map(one -> "an evaluation of job " + one.jobId() + ", " + one.status())
+                .distinct()
+                .toList();
     }
 
     /** Removes what Nomad deletes only once no job uses it. Returns what there was. */

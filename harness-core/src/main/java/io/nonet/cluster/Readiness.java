@@ -139,6 +139,11 @@ public final class Readiness {
         return new Readiness(cluster, NomadControl::isOfDrain);
     }
 
+    /** Like {@link #despiteDrains}, and Consul's catalog may also be behind. For a cluster whose reset will restore that. */
+    public Readiness despiteDrainsAndCatalog() {
+        return new Readiness(cluster, problem -> NomadControl.isOfDrain(problem) || NomadControl.isOfCatalog(problem));
+    }
+
     /** Returns these checks, except that what is wrong now and does not pass within 15 s may stay so. That is recorded as a warning. */
     public Readiness despiteLastingProblems() {
         List<Condition> all = stages.stream().flatMap(List::stream).toList();

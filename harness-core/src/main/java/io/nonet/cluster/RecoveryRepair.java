@@ -98,6 +98,9 @@ final class RecoveryRepair implements Runnable {
 
     /** Makes those clients eligible that {@code drain_on_shutdown} has drained. Nomad 1.6 leaves that to the operator. */
     void endShutdownDrains() {
+        if (!cluster.topology().hasNomad()) {
+            return;
+        }
         AgentSystem nomad = AgentSystem.nomad(cluster);
         try {
             List<JsonNode> drained = valuesOf(ClusterParts.of(cluster).reports().clients())

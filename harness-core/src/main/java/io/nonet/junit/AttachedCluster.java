@@ -46,6 +46,12 @@ final class AttachedCluster extends ReusedCluster {
     private volatile @Nullable Thread userThread;
     /** Whether the last test asked to keep its state. */
     private volatile boolean keepState;
+    /** The faults that it had before the first test. They are the user's. */
+    private volatile Optional<List<String>> ownFaults = Optional.empty();
+
+    /** The index of Consul's sessions after the last reset. */
+    private volatile String sessions = "1";
+
     /** Null until the first test uses the cluster. */
     private volatile @Nullable SoleUse lock;
 
@@ -72,18 +78,20 @@ final class AttachedCluster extends ReusedCluster {
         if (lock == null) {
             lock = SoleUse.begin(ClusterDirectory.of(cluster));
         }
+        healFaultsOfTests(run.timeline());
         Optional<String> faults = activeFaults(cluster);
         faults.ifPresent(warning -> {
             LOG.warn("{}", warning);
             run.timeline().record(Observation.Step.warning(warning));
         });
         try {
-            new ClusterReset(cluster).run(() -> {
+            reset(cluster).run(() -> {
                 if (!isTemporary && !needsLastReset) {
                     new Backup(cluster).save();
                     needsLastReset = true;
                 }
             });
+            endLockDelays(cluster);
         } catch (StateNotRestoredException | MachineException e) {
             if (faults.isEmpty()) {
                 throw e;
@@ -91,10 +99,38 @@ final class AttachedCluster extends ReusedCluster {
             throw new EnvironmentUnusableException(
                     e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
         }
+        ownFaults = Optional.of(ClusterDirectory.of(cluster).activeFaults());
         return cluster;
     }
 
-    /** A warning if the cluster has faults: a reset does not heal them, and this cluster cannot be replaced. */
+    /** Until the first reset has ended, the tasks are the user's. */
+    private ClusterReset reset(Cluster cluster) {
+        return ownFaults.isEmpty() ? new ClusterReset(cluster) : new ClusterReset(cluster, Optional.empty());
+    }
+
+    private void healFaultsOfTests(Timeline next) {
+        ownFaults.ifPresent(own ->
+                new FaultsOfTests(launcher.get().attach(name, Timeline.start(clock)), own).heal(next));
+    }
+
+    /** Restores the store as it is now, if a session has ended since the last reset. */
+    private void endLockDelays(Cluster cluster) {
+        if (cluster.topology().hasConsul() && !sessionsIndex(cluster).equals(sessions)) {
+            ConsulSnapshot.of(cluster).restore(cluster);
+            sessions = sessionsIndex(cluster);
+        }
+    }
+
+    private static String sessionsIndex(Cluster cluster) {
+        return cluster.consul()
+                .api()
+                .get("/v1/session/list")
+                .send()
+                .header("X-Consul-Index")
+                .orElse("");
+    }
+
+    /** A warning if the cluster has faults: a reset heals only those of tests, and this cluster cannot be replaced. */
     private Optional<String> activeFaults(Cluster cluster) {
         List<String> faults = ClusterDirectory.of(cluster).activeFaults();
         return faults.isEmpty()
@@ -145,9 +181,10 @@ final class AttachedCluster extends ReusedCluster {
             return;
         }
         try {
+            healFaultsOfTests(Timeline.start(clock));
             Cluster cluster = launcher.get().attach(name, Timeline.start(clock));
             activeFaults(cluster).ifPresent(warning -> LOG.warn("{}", warning));
-            new ClusterReset(cluster).run();
+            reset(cluster).run();
         } catch (EnvironmentUnusableException | StateNotRestoredException | MachineException e) {
             LOG.warn("The state of cluster {} was not restored: {}", name, e.getMessage());
         }

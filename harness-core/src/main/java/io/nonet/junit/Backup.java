@@ -85,7 +85,7 @@ final class Backup {
                 .atMost(Readiness.of(cluster).withSlack(ClusterReset.LIMIT))
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(
-                        () -> inNomad()
+                        () -> (cluster.topology().hasNomad() && inNomad())
                                 || (cluster.topology().hasConsul() && inConsul())
                                 || (cluster.topology().vault()
                                         && cluster.vault().hasData()),

@@ -5,12 +5,10 @@ import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.ShutdownHook;
-import io.nonet.cluster.internal.VolumeReset;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
@@ -145,10 +143,7 @@ final class ClusterPool implements AutoCloseable {
         }
         String fresh = launch(request, run);
         run.use(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
-        if (!request.fresh()) {
-            // The launch leaves a key, which no test of a shared cluster expects.
-            new ClusterReset(run.cluster()).run();
-        }
+        ClusterReset.deleteReadinessKey(run.cluster());
     }
 
     private Optional<BigDecimal> cost(String cluster) {
@@ -386,11 +381,17 @@ final class ClusterPool implements AutoCloseable {
         /** The operations of the test that had the running cluster last. */
         private Optional<Operations> lastOperations = Optional.empty();
 
-        private @Nullable VolumeReset volumes;
+        private Optional<LaunchState> atLaunch = Optional.empty();
+
+        /** What a new cluster costs. No healing may take longer. */
+        private Duration launchTime = Duration.ZERO;
+
+        private List<String> lastingChanges() {
+            return lastOperations.map(Operations::lastingChanges).orElse(List.of());
+        }
 
         private boolean isReusable() {
-            return name != null
-                    && lastOperations.flatMap(Operations::lastingChange).isEmpty();
+            return name != null && lastingChanges().isEmpty();
         }
 
         @Override
@@ -398,60 +399,57 @@ final class ClusterPool implements AutoCloseable {
             if (launchFailure != null) {
                 throw launchFailure;
             }
-            removeIfChanged(run);
-            String current = name == null ? launchShared(request, run) : name;
+            Cluster cluster = Optional.ofNullable(name)
+                    .flatMap(current -> reuse(current, run))
+                    .orElseGet(() -> launchShared(request, run));
+            lastOperations = Optional.of(Operations.of(cluster));
+            return cluster;
+        }
+
+        /** Empty if the cluster was removed, because it could not become as it was at its launch. */
+        private Optional<Cluster> reuse(String current, TestRun run) {
             try {
-                return reset(current, run);
+                // An upgrade, a rotation, or a change of settings or nodes takes longer to undo than a launch.
+                List<String> changes = lastingChanges();
+                if (changes.isEmpty()) {
+                    changes = new FaultsOfTests(attach(current), List.of()).healWithin(launchTime, run.timeline());
+                }
+                if (changes.isEmpty()) {
+                    Cluster cluster = launcher().attach(current, run.timeline());
+                    changes = new ClusterReset(cluster, atLaunch).run();
+                    if (changes.isEmpty()) {
+                        return Optional.of(cluster);
+                    }
+                }
+                LOG.info(
+                        "Replacing cluster {}, which an earlier test has changed: {}",
+                        current,
+                        String.join(", ", changes));
+                name = null;
+                new Story(run.timeline())
+                        .step("remove the cluster that an earlier test has changed", () -> tryToRemove(current));
             } catch (StateNotRestoredException | MachineException | EnvironmentUnusableException e) {
                 requireNotStopping();
                 discard(current, run, e);
             }
-            return reset(launchShared(request, run), run);
+            return Optional.empty();
         }
 
-        /** An upgrade, a rotation, or a change of settings or nodes takes longer to undo than a launch, if it can be undone at all. */
-        private void removeIfChanged(TestRun run) {
-            String current = name;
-            Optional<String> change = lastOperations.flatMap(Operations::lastingChange);
-            if (current == null || change.isEmpty()) {
-                return;
-            }
-            LOG.info("Replacing cluster {}, which an earlier test has changed: {}", current, change.get());
-            name = null;
-            new Story(run.timeline())
-                    .step("remove the cluster that an earlier test has changed", () -> tryToRemove(current));
-        }
-
-        private String launchShared(ClusterRequest request, TestRun run) {
+        private Cluster launchShared(ClusterRequest request, TestRun run) {
             lastOperations = Optional.empty();
-            volumes = null;
+            long start = run.timeline().nanos();
             try {
                 String launched = launch(request, run);
+                Cluster cluster = launcher().attach(launched, run.timeline());
+                ClusterReset.deleteReadinessKey(cluster);
+                atLaunch = Optional.of(LaunchState.of(cluster));
+                launchTime = run.timeline().since(start);
                 name = launched;
-                return launched;
+                return cluster;
             } catch (EnvironmentUnusableException | NotReadyException e) {
                 launchFailure = e;
                 throw e;
             }
-        }
-
-        private Cluster reset(String current, TestRun run) {
-            Cluster cluster = launcher().attach(current, run.timeline());
-            List<String> faults = ClusterDirectory.of(cluster).activeFaults();
-            if (!faults.isEmpty()) {
-                throw new StateNotRestoredException(
-                        current, "has faults that an earlier test did not close: " + String.join(", ", faults));
-            }
-            try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
-                new ClusterReset(cluster).run(quick::begin);
-            }
-            if (volumes == null) {
-                volumes = VolumeReset.ofNew(cluster);
-            } else {
-                volumes.run(cluster);
-            }
-            lastOperations = Optional.of(Operations.of(cluster));
-            return cluster;
         }
 
         /** Gives up a cluster that cannot be reset. Logs and records this, and saves the nodes' logs and state. */

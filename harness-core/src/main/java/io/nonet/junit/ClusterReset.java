@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the cluster is {@linkplain io.nonet.cluster.Readiness ready}.
  * </ul>
  *
- * <p>Logs, Raft's history, Consul's other configuration entries and prepared queries, other ACL tokens and policies, files in host volumes, and images in the clients' Docker engines stay, and
- * so do active faults.
+ * <p>A cluster that was launched for the tests also goes back to its {@link LaunchState}. Logs, Raft's history and the images in the clients'
+ * Docker engines stay, and so do active faults.
  */
 final class ClusterReset {
     /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */
@@ -63,13 +64,27 @@ final class ClusterReset {
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     private final Cluster cluster;
+    private final Optional<LaunchState> launch;
+    private final boolean killsTasks;
     private final long start;
     private final Set<Machine> startedEngines = ConcurrentHashMap.newKeySet();
 
     /** What the last check found. */
     private volatile List<String> leftovers = List.of("no check has run yet");
 
+    /** For a cluster whose tasks may be the user's own: they get their time to stop, in which they may save their data. */
     ClusterReset(Cluster cluster) {
+        this(cluster, Optional.empty(), false);
+    }
+
+    /** For a cluster that has only the tasks of tests. */
+    ClusterReset(Cluster cluster, Optional<LaunchState> launch) {
+        this(cluster, launch, true);
+    }
+
+    private ClusterReset(Cluster cluster, Optional<LaunchState> launch, boolean killsTasks) {
+        this.launch = launch;
+        this.killsTasks = killsTasks;
         this.cluster = cluster;
         this.start = cluster.timeline().nanos();
     }
@@ -77,14 +92,15 @@ final class ClusterReset {
     /**
      * Resets the cluster. Returns at once if nothing was left behind, else as soon as all tasks have ended.
      *
+     * @return what differs from the launch, and only a new cluster undoes
      * @throws StateNotRestoredException if this fails, also because a machine is down; the cluster must not be used any more
      */
-    void run() {
-        run(() -> {});
+    List<String> run() {
+        return run(() -> {});
     }
 
     /** @param beforeRemoval runs once all services are started, and before anything is deleted */
-    void run(Runnable beforeRemoval) {
+    List<String> run(Runnable beforeRemoval) {
         try {
             Parallel.forEach(cluster.topology().nodes(), this::startServices);
             beforeRemoval.run();
@@ -94,12 +110,22 @@ final class ClusterReset {
                         .atMost(Readiness.of(cluster).withSlack(LIMIT))
                         .until(this::removeLeftovers);
             }
+            List<String> changed =
+                    launch.map(state -> state.restoreData(cluster)).orElse(List.of());
+            if (!changed.isEmpty()) {
+                return changed;
+            }
             RefusedCalls.forget(cluster);
             Duration left = LIMIT.minus(cluster.timeline().since(start));
-            Readiness.of(cluster).recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
-            // The readiness check itself writes a key.
-            if (cluster.topology().hasConsul()) {
-                cluster.consul().kv().deleteRecursively("");
+            try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
+                // After the restore of Consul's store, which has the setting that this changes.
+                launch.ifPresent(_ -> quick.begin());
+                Readiness.of(cluster).recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
+            }
+            deleteReadinessKey(cluster);
+            changed = launch.map(state -> state.listings().restore(cluster)).orElse(List.of());
+            if (!changed.isEmpty()) {
+                return changed;
             }
         } catch (ConditionTimeoutException e) {
             throw notInTime(leftovers);
@@ -112,6 +138,14 @@ final class ClusterReset {
                 .record(new Observation.Phase(
                         "cluster reset", cluster.timeline().since(start)));
         recordAgents();
+        return List.of();
+    }
+
+    /** The readiness check writes a key, which no test expects. */
+    static void deleteReadinessKey(Cluster cluster) {
+        if (cluster.topology().hasConsul()) {
+            cluster.consul().kv().delete(READINESS_KEY);
+        }
     }
 
     /**
@@ -132,9 +166,7 @@ final class ClusterReset {
         } catch (NotReadyException e) {
             throw notInTime(e.problems());
         }
-        if (cluster.topology().hasConsul()) {
-            cluster.consul().kv().delete(READINESS_KEY);
-        }
+        deleteReadinessKey(cluster);
         recordAgents();
     }
 
@@ -173,7 +205,12 @@ final class ClusterReset {
             // Nomad's leftovers are named first, since it registers services in Consul.
             List<AgentSystem> systems = new ArrayList<>(AgentSystem.all(cluster));
             Collections.reverse(systems);
-            Parallel.map(systems, AgentSystem::removeLeftovers).forEach(found::addAll);
+            Map<String, Set<String>> own =
+                    launch.map(state -> state.listings().registrations()).orElse(Map.of());
+            Parallel.map(systems, system -> system.removeLeftovers(own)).forEach(found::addAll);
+            if (killsTasks) {
+                found.addAll(TaskKill.run(cluster));
+            }
             found.addAll(startingEngines());
             if (found.isEmpty() && cluster.topology().vault()) {
                 cluster.vault().reset();

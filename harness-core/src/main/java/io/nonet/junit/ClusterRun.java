@@ -121,7 +121,7 @@ public final class ClusterRun implements AutoCloseable {
      * @throws RuntimeException if that fails; the message says what is left
      */
     public void reset() {
-        new ClusterReset(run.cluster()).run();
+        new ClusterReset(run.cluster(), Optional.empty()).run();
     }
 
     /**

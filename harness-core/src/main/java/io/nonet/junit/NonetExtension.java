@@ -144,7 +144,10 @@ public final class NonetExtension
 
     @Override
     public void afterAll(ExtensionContext context) {
-        context.getExecutionException().ifPresent(failure -> sessions.failed(context, failure));
+        context.getExecutionException()
+                .ifPresentOrElse(
+                        failure -> sessions.failed(context, failure),
+                        () -> sessions.ofSetUp(context).ifPresent(TestSession::watchOutTasks));
     }
 
     @Override

@@ -43,6 +43,9 @@ public @interface NonetTest {
     /** Whether the cluster is one of Nomad without Consul, even if the topology has Consul. */
     boolean noConsul() default false;
 
+    /** Whether the cluster is one of Consul without Nomad: three servers, or one with the layout {@code single}. */
+    boolean noNomad() default false;
+
     /** Whether the cluster has ACLs, even if the topology has none. The test's clients have the operator's tokens. */
     boolean acl() default false;
 

@@ -13,6 +13,7 @@ import io.nonet.observe.internal.Repair;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -34,6 +35,9 @@ final class TestSession implements AutoCloseable {
     private volatile long start;
 
     private volatile Optional<LateChecks> lateChecks = Optional.empty();
+
+    /** Null until the first test of the class begins. */
+    private @Nullable SetUpState setUp;
 
     /** @param isObserved whether a {@link RunObserver} shows the progress and makes the reports */
     TestSession(ExtensionContext context, TestRun run, long seed, boolean isObserved) {
@@ -71,6 +75,11 @@ final class TestSession implements AutoCloseable {
         });
     }
 
+    /** At the end of a class. Its tests have told its gaps. */
+    void watchOutTasks() {
+        lateChecks.ifPresent(LateChecks::run);
+    }
+
     void runLateChecks() {
         try {
             lateChecks.ifPresent(LateChecks::run);
@@ -92,7 +101,7 @@ final class TestSession implements AutoCloseable {
         results.add(Optional.empty());
     }
 
-    /** Lends the cluster of this class to one of its tests, without a reset. What the set-up has kept of it records in that test's run. */
+    /** Lends the cluster of this class to one of its tests, in its {@link SetUpState}. What the set-up has kept of it records in that test's run. */
     void lend(TestRun test) {
         if (!turns.take(test.name())) {
             throw new EnvironmentUnusableException(
@@ -100,6 +109,16 @@ final class TestSession implements AutoCloseable {
                     "Annotate the class that sets up the cluster with @Execution(SAME_THREAD).");
         }
         Cluster cluster = run.cluster();
+        try {
+            if (setUp == null) {
+                setUp = new SetUpState(cluster);
+            } else {
+                setUp.restore(test.timeline());
+            }
+        } catch (RuntimeException | Error e) {
+            turns.release();
+            throw e;
+        }
         ClusterParts.of(cluster).recordOn(test.timeline());
         run.timeline().snapshot().values(Placed.class).stream().distinct().forEach(test.timeline()::record);
         test.use(cluster, () -> {

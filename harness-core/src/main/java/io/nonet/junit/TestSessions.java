@@ -65,6 +65,11 @@ final class TestSessions {
                 || context.getParent().filter(this::isSetUp).isPresent();
     }
 
+    /** Empty unless this class has taken a cluster. */
+    Optional<TestSession> ofSetUp(ExtensionContext type) {
+        return recorded.contains(type.getUniqueId()) ? Optional.of(of(type)) : Optional.empty();
+    }
+
     /** Gives a run to what has failed before it asked for a cluster, such as a test whose application does not start. */
     void failed(ExtensionContext context, Throwable failure) {
         if (recorded.contains(context.getUniqueId()) || observer(context) != null || ShutdownHook.isProcessEnding()) {

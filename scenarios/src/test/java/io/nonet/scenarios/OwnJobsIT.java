@@ -17,7 +17,6 @@ import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.StartWatch;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.TaskEndedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -277,9 +276,8 @@ class OwnJobsIT {
         assertThat(planned.endsByItself()).isTrue();
         assertThat(planned.count()).isEqualTo(times);
 
-        RunningJob work = SubmittedJobs.work(
-                RunningJob.run(cluster, planned.spec()),
-                new JobNeeds.Dispatch(Map.of("unit", "one"), Optional.empty()));
+        RunningJob work = RunningJob.run(cluster, planned.spec())
+                .work(new JobNeeds.Dispatch(Map.of("unit", "one"), Optional.empty()));
 
         await("the end of the work", HEALTHY).until(work::isOver);
         assertThat(work).hasCompletedAllocations(times);

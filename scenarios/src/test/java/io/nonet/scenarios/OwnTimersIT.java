@@ -115,7 +115,7 @@ class OwnTimersIT {
 
     @Test
     void aResetKeepsTheUsersScheduler(Cluster cluster) {
-        assertThat(AgentSystem.nomad(cluster).removeLeftovers()).isEmpty();
+        assertThat(AgentSystem.nomad(cluster).removeLeftovers(Map.of())).isEmpty();
         assertThat(cluster.nomad().operator().schedulerConfiguration().memoryOversubscriptionEnabled())
                 .isTrue();
     }

@@ -292,9 +292,13 @@ public final class Topology {
         return agents().stream().collect(Collectors.toMap(Agent::label, this::versionsOf));
     }
 
-    /** Whether it has Consul. Every cluster has Nomad. */
+    /** Whether it has Consul. Every cluster has that, Nomad or both. */
     public boolean hasConsul() {
         return !consulServers().isEmpty();
+    }
+
+    public boolean hasNomad() {
+        return !nomadServers().isEmpty();
     }
 
     /** The node that runs Vault: the first Nomad server that runs no tasks, or else the first. Empty without Vault. */
@@ -304,9 +308,11 @@ public final class Topology {
                 : Optional.empty();
     }
 
-    /** Consul, if it has that, and Nomad. */
+    /** Those of Consul and Nomad that it has, in this order. */
     public List<Agent> agents() {
-        return hasConsul() ? List.of(Agent.values()) : List.of(Agent.NOMAD);
+        return Stream.of(Agent.values())
+                .filter(agent -> !nodes(agent.servers()).isEmpty())
+                .toList();
     }
 
     /** Nomad's datacenter of a node. */

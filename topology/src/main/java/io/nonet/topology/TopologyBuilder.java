@@ -40,6 +40,7 @@ public final class TopologyBuilder {
     private final List<NodeSpec> grouped = new ArrayList<>();
 
     private boolean consul = true;
+    private boolean nomad = true;
     private boolean acl;
     private boolean plainApi;
     private boolean offline;
@@ -81,6 +82,7 @@ public final class TopologyBuilder {
         }
         topology.nodes().stream().filter(node -> !isPlain(node)).forEach(grouped::add);
         consul = topology.hasConsul();
+        nomad = topology.hasNomad();
         acl = topology.acl();
         plainApi = topology.plainApi();
         offline = topology.offline();
@@ -199,6 +201,12 @@ public final class TopologyBuilder {
     /** Whether the cluster has Consul. Without it no node runs a Consul agent, and nodes that were only Consul servers are left out. */
     public TopologyBuilder consul(boolean value) {
         consul = value;
+        return this;
+    }
+
+    /** Whether the cluster has Nomad. Without it only the Consul servers are left: three by default, and one in the layout {@code single}. */
+    public TopologyBuilder nomad(boolean value) {
+        nomad = value;
         return this;
     }
 
@@ -336,13 +344,22 @@ public final class TopologyBuilder {
      * @throws TopologyException if the number of servers is wrong, two nodes have the same name, or the subnet is too small
      */
     public Topology build() {
+        if (!consul && !nomad) {
+            throw new TopologyException("nomad", "Consul, Nomad or both", "neither")
+                    .saying("this leaves out both Consul and Nomad, so there would be no node. Keep one of them.");
+        }
         requireDistinctPrefixes();
+        List<NodeSpec> nodes = nodes();
+        if (nomad && nodes.stream().noneMatch(node -> node.runs(Agent.NOMAD))) {
+            // A file that has forgotten Nomad's servers does not mean Consul alone.
+            TopologyParts.requireCount(Role.NOMAD_SERVER, 0);
+        }
         Topology topology = new TopologyParts(
                         name,
                         datacenter,
                         region,
                         subnet,
-                        nodes(),
+                        nodes,
                         versions,
                         named,
                         raftMultiplier,
@@ -373,6 +390,8 @@ public final class TopologyBuilder {
         List<NodeSpec> stated = Stream.concat(plain, grouped.stream()).toList();
         return like.map(profiles -> profiles.adopt(stated)).orElse(stated).stream()
                 .filter(node -> consul || node.runs(Agent.NOMAD))
+                .filter(node -> nomad || node.is(Role.CONSUL_SERVER))
+                .map(node -> nomad ? node : new NodeSpec(node.name(), Role.CONSUL_SERVER))
                 .map(node -> new NodeSpec(
                         node.name(), consul ? NodeSpec.withConsul(node.runs()) : withoutConsul(node), node.client()))
                 .sorted(Comparator.comparing((NodeSpec node) -> node.roles().get(0))

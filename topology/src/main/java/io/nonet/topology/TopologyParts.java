@@ -48,8 +48,8 @@ public record TopologyParts(
     static final String ENGINE_BRIDGE = "172.31.255.0/24";
 
     /**
-     * @throws TopologyException if a rule is broken: names are DNS labels; there are 1, 3 or 5 Nomad servers, and 0 to 50 clients; 1,
-     *     3 or 5 Consul servers and a Consul agent on every node, or none at all; node names differ; there is at least one driver; the
+     * @throws TopologyException if a rule is broken: names are DNS labels; there are 1, 3 or 5 Nomad servers and 0 to 50 clients, or no
+     *     Nomad at all; 1, 3 or 5 Consul servers and a Consul agent on every node, or no Consul at all; node names differ; there is at least one driver; the
      *     subnet, if given, is large enough and does not overlap the one that the clients' Docker engines use
      */
     public TopologyParts {
@@ -83,6 +83,10 @@ public record TopologyParts(
             throw new TopologyException("connect", "a cluster with Consul", "none")
                     .saying("Connect is a part of Consul, which this cluster leaves out. Remove one of both.");
         }
+        if (vault && nodes.stream().noneMatch(node -> node.runs(Agent.NOMAD))) {
+            throw new TopologyException("vault", "a cluster with Nomad", "none")
+                    .saying("Vault runs on a Nomad server, and this cluster leaves Nomad out. Remove one of both.");
+        }
     }
 
     public static TopologyParts of(Topology topology) {
@@ -102,9 +106,10 @@ public record TopologyParts(
 
     private static void requireServers(List<NodeSpec> nodes, boolean isRunning) {
         boolean hasConsul = nodes.stream().anyMatch(node -> node.runs(Agent.CONSUL));
+        boolean hasNomad = nodes.stream().anyMatch(node -> node.runs(Agent.NOMAD));
         for (Role role : List.of(Role.NOMAD_SERVER, Role.CONSUL_SERVER, Role.NOMAD_CLIENT)) {
             int count = (int) nodes.stream().filter(node -> node.is(role)).count();
-            if (!hasConsul && role == Role.CONSUL_SERVER) {
+            if (role == Role.CONSUL_SERVER ? !hasConsul && hasNomad : !hasNomad) {
                 continue;
             }
             if (isRunning && role != Role.NOMAD_CLIENT) {
@@ -136,7 +141,8 @@ public record TopologyParts(
             return agent == Agent.CONSUL
                     ? "there is no Consul server, so the nodes' Consul agents would have nobody to join." + remedy
                             + ", or write consul: false for Nomad without Consul."
-                    : "there is no Nomad server, so no client could register and no job could run." + remedy + ".";
+                    : "there is no Nomad server, so no client could register and no job could run." + remedy
+                            + ", or write nomad: false for Consul without Nomad.";
         }
         return servers > 5
                 ? "Nonet launches at most 5 " + agent.title() + " servers, since more only slow Raft down." + remedy

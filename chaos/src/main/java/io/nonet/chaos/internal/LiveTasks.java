@@ -5,6 +5,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,9 @@ import java.util.stream.Collectors;
  * believes.
  *
  * @param lines of {@code live-tasks.pl}
+ * @param time just after it was read
  */
-public record LiveTasks(String node, Set<String> lines) {
+public record LiveTasks(String node, Set<String> lines, Instant time) {
     /** The script knows how these start their tasks. */
     public static final Set<String> DRIVERS = Set.of("docker", "exec", "java", "raw_exec");
 
@@ -49,7 +51,7 @@ public record LiveTasks(String node, Set<String> lines) {
     }
 
     private static LiveTasks read(Machine machine, String output) {
-        return new LiveTasks(machine.node().name(), output.lines().collect(Collectors.toSet()));
+        return new LiveTasks(machine.node().name(), output.lines().collect(Collectors.toSet()), Instant.now());
     }
 
     /** Cuts a machine's power, and keeps which tasks that has ended. Nomad never learns whether they had done their work. */

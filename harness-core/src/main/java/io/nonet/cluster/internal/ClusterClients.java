@@ -44,7 +44,7 @@ public final class ClusterClients {
     }
 
     public ConsulClient consul(String node) {
-        ClusterParts.of(cluster).requireConsul();
+        ClusterParts.of(cluster).require(Agent.CONSUL);
         return consul.computeIfAbsent(
                 node,
                 key -> ConsulClient.atFirstOf(() -> addresses(key, Agent.CONSUL), credentials.tls())
@@ -53,6 +53,7 @@ public final class ClusterClients {
     }
 
     public NomadClient nomad(String node) {
+        ClusterParts.of(cluster).require(Agent.NOMAD);
         return nomad.computeIfAbsent(
                 node,
                 key -> NomadClient.atFirstOf(() -> addresses(key, Agent.NOMAD), credentials.tls())

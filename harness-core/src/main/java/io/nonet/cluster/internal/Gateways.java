@@ -3,7 +3,10 @@ package io.nonet.cluster.internal;
 import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Opens gateways: addresses on a cluster's network with one TCP port that leads back to this process, so that tasks can call a test's own
@@ -16,10 +19,33 @@ public interface Gateways {
     /** Where a gateway's connections go. */
     interface Target {
         Socket connect() throws IOException;
+
+        /** Whether it accepts connections. It sees the one that tries that. */
+        default boolean accepts() {
+            try {
+                connect().close();
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
+        /**
+         * Whether it may have closed its port. This is asked several times a second, so the target must not notice it.
+         *
+         * @param hadSilentCall whether a connection has ended since the last call, without a byte from the target
+         */
+        default boolean mayBeClosed(boolean hadSilentCall) {
+            return false;
+        }
     }
 
-    /** An open gateway, with its address on the cluster's network. */
-    record Gateway(String address, BooleanSupplier isOpen) {}
+    /**
+     * An open gateway, with its address on the cluster's network. It refuses connections while its target does.
+     *
+     * @param firstRefusal when it first found the target's port closed
+     */
+    record Gateway(String address, BooleanSupplier isOpen, Supplier<Optional<Instant>> firstRefusal) {}
 
     /**
      * Opens a gateway, and returns once the nodes can connect to it, also offline. So can nodes that come later.

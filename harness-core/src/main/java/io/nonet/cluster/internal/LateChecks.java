@@ -17,12 +17,18 @@ public final class LateChecks implements AutoCloseable {
     private static final Map<String, LateChecks> BY_CLUSTER = new ConcurrentHashMap<>();
 
     private final String cluster;
-    private final List<Runnable> checks = new CopyOnWriteArrayList<>();
+    private final List<Check> checks = new CopyOnWriteArrayList<>();
     /** The checks of the class that has set the cluster up. */
     private final Optional<LateChecks> outer;
 
     private final List<Supplier<List<Finding>>> gaps = new CopyOnWriteArrayList<>();
     private final boolean runsChecks;
+
+    /** Fails by throwing. */
+    public interface Check {
+        /** @param isLast whether no later look is possible, so that it must wait until it knows */
+        void run(boolean isLast);
+    }
 
     private LateChecks(String cluster, boolean runsChecks) {
         this.cluster = cluster;
@@ -64,17 +70,21 @@ public final class LateChecks implements AutoCloseable {
                 .toList();
     }
 
-    /** Adds one that fails by throwing. It runs after this test, and after each later one that finds the cluster as this one leaves it. */
-    public void add(Runnable check) {
-        outer.ifPresentOrElse(ofClass -> ofClass.add(check), () -> checks.add(check));
+    /** Adds one for the end of this test. One of a class's set-up runs after each of its tests, and for the last time after the class. */
+    public void add(Check check) {
+        checks.add(check);
     }
 
     /** A check that has failed does not run again. */
     public void run() {
-        outer.ifPresent(LateChecks::run);
-        for (Runnable check : List.copyOf(checks)) {
+        run(true);
+    }
+
+    private void run(boolean isLast) {
+        outer.ifPresent(ofClass -> ofClass.run(false));
+        for (Check check : List.copyOf(checks)) {
             checks.remove(check);
-            check.run();
+            check.run(isLast);
             checks.add(check);
         }
     }

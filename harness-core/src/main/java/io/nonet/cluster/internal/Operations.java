@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
@@ -46,7 +47,7 @@ public final class Operations {
     private volatile Optional<UnfinishedOperation> whole = Optional.empty();
 
     private volatile boolean hasBegun;
-    private volatile Optional<String> lastingChange = Optional.empty();
+    private final List<String> lastingChanges = new CopyOnWriteArrayList<>();
 
     public Operations(Cluster cluster) {
         this.cluster = cluster;
@@ -62,14 +63,14 @@ public final class Operations {
         return ClusterDirectory.of(cluster).readUnfinished();
     }
 
-    /** The last operation that was begun on this object's cluster, such as {@code rotate ca}. No reset undoes it. */
-    public Optional<String> lastingChange() {
-        return lastingChange;
+    /** The operations that were begun on this object's cluster, such as {@code rotate ca}. No reset undoes them. */
+    public List<String> lastingChanges() {
+        return List.copyOf(lastingChanges);
     }
 
     /** For a step that changes the cluster for good, and does not go through {@link #run}. */
     public void noteLastingChange(String words) {
-        lastingChange = Optional.of(words);
+        lastingChanges.add(words);
     }
 
     /** Runs operations that would be refused otherwise. Each reason is recorded as a warning. */

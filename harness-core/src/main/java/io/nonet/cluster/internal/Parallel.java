@@ -52,6 +52,18 @@ public final class Parallel {
         return calls.stream().map(CompletableFuture::join).toList();
     }
 
+    /** Begins some work beside the caller's own. The result waits for its end, and returns its value or throws its exception. */
+    public static <T> Supplier<T> begin(Supplier<T> work) {
+        CompletableFuture<T> call = CompletableFuture.supplyAsync(work, THREADS);
+        return () -> {
+            try {
+                return call.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException known ? known : e;
+            }
+        };
+    }
+
     /** Like {@link #map}, but returns the results by item, in the order of the items. */
     public static <T, R> Map<T, R> byItem(List<T> items, Function<T, R> call) {
         Iterator<R> results = map(items, call).iterator();

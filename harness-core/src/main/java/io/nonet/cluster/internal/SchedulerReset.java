@@ -24,6 +24,11 @@ public record SchedulerReset(NomadClient nomad, JsonNode initial) {
         nomad.api().put(PATH).json(restored(current(), initial)).send();
     }
 
+    /** Stops all scheduling until the next {@link #run}. */
+    public void pause() {
+        nomad.api().put(PATH).json(current().put("PauseEvalBroker", true)).send();
+    }
+
     private ObjectNode current() {
         ObjectNode settings = nomad.api().get(PATH).send().as(Answer.class).schedulerConfig();
         settings.remove("CreateIndex");

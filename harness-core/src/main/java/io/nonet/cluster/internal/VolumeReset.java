@@ -9,15 +9,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Deletes the files that tasks have left in host volumes, and in the paths that Nonet has made for jobs. It is only for clusters that were
+ * Deletes the files that tasks have left in the host volumes of the topology. It is only for clusters that were
  * launched for tests: no backup has these files.
  *
  * <p>A volume that had files at the launch, such as {@code /var/log}, belongs to the machine and stays as it is.
  */
 public final class VolumeReset {
-    /** A file on each client with the paths that did not exist before a job needed them. Each ends with a zero byte. */
-    public static final String PATHS_OF_JOBS = "/var/lib/nonet-job-paths";
-
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Prints {@code MODE OWNER PATH} for the folders in those of its arguments that have no file. Agents may use one like {@code /tmp}. */
@@ -29,25 +26,16 @@ public final class VolumeReset {
             done
             """;
 
-    /** Takes those lines. The volumes that were added for jobs stay as empty folders, since Nomad does not start without them. */
+    /** Takes those lines. */
     private static final String EMPTY = """
-            set -e
-            folders=$(
-                printf '%s\\n' "$@"
-                sed -n 's/.*{ path = "\\(.*\\)" }$/777 0:0 \\1/p' /etc/nomad.d/own-volume-*.hcl 2>/dev/null || true
-                find SHARED -maxdepth 1 -name '%2F*' -printf '777 0:0 %p\\n' 2>/dev/null || true
-            )
-            if [ -e PATHS ]; then
-                xargs -0 rm -rf -- <PATHS
-                rm PATHS
-            fi
-            printf '%s\\n' "$folders" | while read -r mode owner path; do
-                [ ! -d "$path" ] || find "$path" -xdev -mindepth 1 ! -path SHARED -delete
-            done
-            printf '%s\\n' "$folders" | while read -r mode owner path; do
-                [ -z "$path" ] || install -d -m "$mode" -o "${owner%:*}" -g "${owner#*:}" "$path"
-            done
-            """.replace("SHARED", HostVolume.SHARED).replace("PATHS", PATHS_OF_JOBS);
+        set -e
+        printf '%s\\n' "$@" | while read -r mode owner path; do
+            [ ! -d "$path" ] || find "$path" -xdev -mindepth 1 ! -path SHARED -delete
+        done
+        printf '%s\\n' "$@" | while read -r mode owner path; do
+            install -d -m "$mode" -o "${owner%:*}" -g "${owner#*:}" "$path"
+        done
+        """.replace("SHARED", HostVolume.SHARED);
 
     private final Map<NodeSpec, List<String>> folders;
 
@@ -77,8 +65,11 @@ public final class VolumeReset {
      * @throws io.nonet.cluster.MachineException if that fails
      */
     public void run(Cluster cluster) {
-        folders.forEach((client, lines) ->
-                Machine.of(cluster, client.name()).run(LIMIT, "cannot empty its host volumes", script(EMPTY, lines)));
+        folders.forEach((client, lines) -> {
+            if (!lines.isEmpty()) {
+                Machine.of(cluster, client.name()).run(LIMIT, "cannot empty its host volumes", script(EMPTY, lines));
+            }
+        });
     }
 
     private static List<String> script(String text, List<String> arguments) {

@@ -11,8 +11,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>A frame is a letter, the number of a connection, and bytes after their length; both numbers have four bytes.
  *
  * <ul>
- *   <li>{@code H} makes the script listen. It answers with its port as the number, and repeats the letter while nothing else is sent.
+ *   <li>{@code H} makes the script listen. It answers with its port as the number, and repeats the letter while nothing else is sent. {@code
+ *       U} makes it refuse connections until the next {@code H}.
  *   <li>{@code O} is a new connection, {@code D} has data, {@code E} ends one direction, and {@code R} resets both.
  *   <li>{@code C} says how many bytes were passed on. At most {@link #WINDOW} are under way, so a slow reader delays no other connection.
  * </ul>
@@ -55,13 +58,14 @@ final class GatewayTunnel implements AutoCloseable {
     private final CompletableFuture<Integer> port = new CompletableFuture<>();
     private byte[] unread = NOTHING;
     private volatile boolean isClosed;
-    private volatile boolean wasReached = true;
+    private final TargetWatch watch;
 
     /** @param frames leads to the script's input */
     GatewayTunnel(String name, OutputStream frames, Gateways.Target target) {
         this.name = name;
         this.frames = frames;
         this.target = target;
+        this.watch = new TargetWatch(name, target, accepts -> send(accepts ? 'H' : 'U', 0, NOTHING));
     }
 
     /**
@@ -82,7 +86,9 @@ final class GatewayTunnel implements AutoCloseable {
     int listen(Duration limit) throws IOException {
         send('H', 0, NOTHING);
         try {
-            return port.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            int number = port.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            watch.start();
+            return number;
         } catch (ExecutionException e) {
             throw new IOException("it has ended", e);
         } catch (TimeoutException e) {
@@ -95,6 +101,10 @@ final class GatewayTunnel implements AutoCloseable {
 
     boolean isOpen() {
         return !isClosed;
+    }
+
+    Optional<Instant> firstRefusal() {
+        return watch.firstRefusal();
     }
 
     int connections() {
@@ -152,6 +162,7 @@ final class GatewayTunnel implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        watch.close();
         port.completeExceptionally(new IOException("closed"));
         connections.values().forEach(Connection::reset);
         try {
@@ -239,13 +250,9 @@ final class GatewayTunnel implements AutoCloseable {
                 Socket open = target.connect();
                 socket = open;
                 open.setTcpNoDelay(true);
-                wasReached = true;
                 return open;
             } catch (IOException e) {
-                if (wasReached) {
-                    wasReached = false;
-                    LOG.warn("Calls to the exposed service {} are reset: {}", name, e.getMessage());
-                }
+                watch.noteFailedCall();
                 throw e;
             }
         }
@@ -253,9 +260,17 @@ final class GatewayTunnel implements AutoCloseable {
         private void fromTarget(Socket open) throws IOException, InterruptedException {
             byte[] buffer = new byte[PIECE];
             InputStream input = open.getInputStream();
-            for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
-                credit.acquire(count);
-                send('D', number, Arrays.copyOf(buffer, count));
+            boolean isSilent = true;
+            try {
+                for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
+                    isSilent = false;
+                    credit.acquire(count);
+                    send('D', number, Arrays.copyOf(buffer, count));
+                }
+            } finally {
+                if (isSilent) {
+                    watch.noteSilentCall();
+                }
             }
             send('E', number, NOTHING);
         }

@@ -62,6 +62,7 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
         Topology inFile = topology(test, annotation.config(), annotation.like());
         TopologyBuilder builder = inFile.toBuilder()
                 .consul(inFile.hasConsul() && !annotation.noConsul())
+                .nomad(inFile.hasNomad() && !annotation.noNomad())
                 .acl(inFile.acl() || annotation.acl())
                 .plainApi(inFile.plainApi() || annotation.plainApi())
                 .connect(inFile.connect() || annotation.connect())

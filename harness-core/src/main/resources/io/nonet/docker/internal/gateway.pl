@@ -8,7 +8,7 @@ use Socket qw(IPPROTO_TCP SOL_SOCKET SOMAXCONN SO_LINGER TCP_NODELAY);
 
 my ($HEADER, $PIECE, $WINDOW, $HEARTBEAT) = (9, 32 << 10, 1 << 20, 20);
 my ($incoming, $outgoing, $last_number, $last_sent) = ('', '', 0, time);
-my ($server, %streams);
+my ($port, $server, $has_listened, %streams) = $ARGV[1];
 $SIG{PIPE} = 'IGNORE';
 STDOUT->blocking(0);
 serve() while 1;
@@ -28,7 +28,7 @@ sub serve {
     }
     admit() if $server && vec $readable, fileno $server, 1;
     receive() if vec $readable, fileno STDIN, 1;
-    transmit('H', 0) if $server && time - $last_sent >= $HEARTBEAT;
+    transmit('H', 0) if $has_listened && time - $last_sent >= $HEARTBEAT;
     substr $outgoing, 0, syswrite(STDOUT, $outgoing) // ($!{EAGAIN} ? 0 : exit), '' if length $outgoing;
 }
 
@@ -61,11 +61,13 @@ sub handle {
     my ($type, $number, $bytes) = @_;
     if ($type eq 'H') {
         # Not before now: output is lost until Nonet has attached to the container.
-        $server //= IO::Socket::INET->new(LocalAddr => $ARGV[0], LocalPort => $ARGV[1], Listen => SOMAXCONN, ReuseAddr => 1)
-            // die "port $ARGV[1]: $!\n";
+        $server //= IO::Socket::INET->new(LocalAddr => $ARGV[0], LocalPort => $port, Listen => SOMAXCONN, ReuseAddr => 1)
+            // die "port $port: $!\n";
         $server->blocking(0);
-        return transmit('H', $server->sockport);
+        $has_listened = 1;
+        return transmit('H', $port = $server->sockport);
     }
+    return undef $server if $type eq 'U';
     my $stream = $streams{$number} or return;
     $stream->{input} .= $bytes if $type eq 'D';
     $stream->{credit} += unpack 'N', $bytes if $type eq 'C';

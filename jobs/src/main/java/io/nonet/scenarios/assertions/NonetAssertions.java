@@ -14,8 +14,8 @@ import io.nonet.scenarios.workload.ServiceTraffic;
  * assertThat(traffic).hasGoodAnswers(100).hasNoFailures();
  * }</pre>
  *
- * <p>Each assertion checks once, at the moment of the call; only {@code hasNoFailures} waits for the answers to current requests. To wait for
- * a condition, use Awaitility's {@code untilAsserted}.
+ * <p>An assertion never waits for something wrong to come right; for that, use Awaitility's {@code untilAsserted}. It does wait where it could
+ * only pass because something has not happened yet, as during an update.
  */
 public final class NonetAssertions {
     private NonetAssertions() {}

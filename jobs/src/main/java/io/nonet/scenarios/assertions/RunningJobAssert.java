@@ -3,19 +3,28 @@ package io.nonet.scenarios.assertions;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.cluster.Readiness;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.EarlyExitCheck;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.Overlaps;
+import io.nonet.jobs.internal.health.Overlaps.Overlap;
+import io.nonet.jobs.internal.health.PoststartTasks;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.SubmittedJobs;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,10 +52,11 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
      * or on a client that Nomad has lost; for those see {@link #withoutOverlap}. Of a check that fails, Consul learns only at its next run.
      *
      * <p>It never waits for an allocation to get healthy. But it watches one that has not yet {@linkplain RunningJob#awaitHealthy stayed up}
-     * for the rest of that time, and fails if it does not.
+     * for the rest of that time, and fails if it does not. It also watches a further one that is about to start.
      */
     public RunningJobAssert hasHealthyAllocations(int count) {
-        JobVersion version = version();
+        JobVersion version = versionWithAllocations();
+        awaitScheduler(version);
         Uptime uptime = Uptime.forAssertion(version.model(), actual.cluster());
         AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(version, count, uptime));
         if (requireNonNull(unproven.get()).isEmpty()) {
@@ -77,6 +87,17 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                 .ifPresent(reason -> failWithMessage(
                         "Expected job %s as it was last submitted, but %s%nIf the test expects that, call awaitRollback() first.",
                         actual.id(), reason));
+        return version;
+    }
+
+    /** Any count of zero would hold for a periodic or parameterized job. */
+    private JobVersion versionWithAllocations() {
+        JobVersion version = version();
+        if (version.model().isParent()) {
+            failWithMessage(
+                    "Expected job %s to have allocations, but only the job that dispatch() returns has any",
+                    actual.id());
+        }
         return version;
     }
 
@@ -123,7 +144,15 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     "Expected job %s to have %d healthy allocations and to run no other, but it runs %d:%n%s",
                     actual.id(), count, running, listed(all, AllocationHealth::toString));
         }
-        Optional<String> unproven = uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
+        List<Allocation> allocations =
+                all.stream().map(AllocationHealth::allocation).toList();
+        Instant now = actual.cluster().timeline().instant();
+        Optional<String> unproven = uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy)
+                .or(() -> PoststartTasks.unfinished(version.model(), allocations, now))
+                .or(() -> allocations.stream()
+                        .filter(one -> isAboutToStart(one, now) && view.canReport(one))
+                        .map(one -> describe(one) + " is about to start")
+                        .findFirst());
         if (unproven.isEmpty()) {
             EarlyExitCheck.watch(
                     actual.cluster(),
@@ -136,6 +165,15 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         return unproven;
     }
 
+    /** One that has waited for longer is held up, as by a template. */
+    private static boolean isAboutToStart(Allocation allocation, Instant now) {
+        Instant placed = allocation.createTime();
+        return allocation.desiredStatus().equals("run")
+                && allocation.clientStatus().equals("pending")
+                && placed != null
+                && now.isBefore(placed.plus(Polling.SOON));
+    }
+
     /**
      * A batch job is done: exactly this many allocations have completed, each once. The allocations of a {@code sysbatch} job all have the
      * same name, so they are told apart by their clients. An allocation that Nomad stopped before its end, as in a drain, does not
@@ -145,7 +183,13 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
      * has done its work: its client is still cut off, or it has exited with 0 after Nomad had told it to stop.
      */
     public RunningJobAssert hasCompletedAllocations(int count) {
-        JobVersion version = version();
+        JobVersion version = versionWithAllocations();
+        if (!version.model().isBatch()) {
+            failWithMessage(
+                    "Expected job %s to have completed %d allocations, but it is no batch job, and never completes any",
+                    actual.id(), count);
+        }
+        awaitScheduler(version);
         Reported reported = awaitReports(version);
         List<Allocation> all = reported.allocations();
         ClientView view = reported.view();
@@ -185,7 +229,25 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     "Expected job %s to have completed %d allocations, each once, but it cannot be known how often these have done their work:%n%s",
                     actual.id(), count, listed(unknown, RunningJobAssert::describeEnd));
         }
+        requireNoMoreWork(version, all, count);
         return this;
+    }
+
+    /** A count that is too low holds for a while in each job that has more work. */
+    private void requireNoMoreWork(JobVersion version, List<Allocation> all, int count) {
+        boolean goesOn = all.stream()
+                .anyMatch(one ->
+                        one.desiredStatus().equals("run") && one.clientStatus().matches("pending|running"));
+        boolean mayHaveMore = !version.model().isEverywhere()
+                && count
+                        < version.model().groups().stream()
+                                .mapToInt(GroupBlock::count)
+                                .sum();
+        if (goesOn || (mayHaveMore && !version.isGone() && !version().isDead())) {
+            failWithMessage(
+                    "Expected job %s to be done with %d completed allocations, but it has more work; call awaitCompletion() first:%n%s",
+                    actual.id(), count, listed(all, RunningJobAssert::describe));
+        }
     }
 
     /** The allocations of one version. */
@@ -257,6 +319,78 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     actual.id(), listed(overlapping, RunningJobAssert::describe));
         }
         return this;
+    }
+
+    /**
+     * No two allocations of the same name have ever run at once, as far back as Nomad knows the job. Unlike {@link #withoutOverlap}, this also
+     * finds a copy that has ended since, such as one on a client that was cut off and is healed now. A canary does not count beside the version
+     * that it is to replace.
+     *
+     * <p>It first waits until Nomad has noticed each client that a fault has silenced, has started the replacements, and has heard from the
+     * clients that are back. It also fails if it cannot be known when a copy has ended, or if no allocation has ever run.
+     */
+    public RunningJobAssert neverOverlapped() {
+        JobVersion version = version();
+        Duration limit = Readiness.of(actual.cluster()).withSlack(Polling.READY_AGAIN);
+        AtomicReference<List<Overlap>> found = new AtomicReference<>(List.of());
+        AtomicReference<Optional<String>> open = new AtomicReference<>(Optional.of("Nomad does not answer"));
+        try {
+            Polling.await("all allocations of job " + actual.id() + " accounted for", limit)
+                    .pollInterval(Duration.ofMillis(200))
+                    .pollInSameThread()
+                    .until(() -> {
+                        List<Evaluation> evaluations = version.history().evaluations();
+                        List<Allocation> all = actual.allocations();
+                        ClientView view = new ClientView(actual.cluster(), version.model(), all);
+                        List<Overlap> overlaps = Overlaps.of(actual.cluster(), version, all, view);
+                        Optional<String> unknown = Overlaps.openQuestion(evaluations, all, view);
+                        found.set(overlaps);
+                        open.set(unknown);
+                        return unknown.isEmpty()
+                                || overlaps.stream()
+                                        .anyMatch(one -> one.isCertain()
+                                                && !view.awaitsReport(
+                                                        one.earlier().allocation()));
+                    });
+        } catch (ConditionTimeoutException e) {
+            failWithMessage(
+                    "Expected that job %s never ran twice, but that cannot be known: after %d s, %s",
+                    actual.id(), limit.toSeconds(), requireNonNull(open.get()).orElse(""));
+        }
+        List<Overlap> overlaps = requireNonNull(found.get());
+        if (!overlaps.isEmpty()) {
+            failWithMessage(
+                    "Expected that job %s never ran twice, but it %s:%n%s",
+                    actual.id(),
+                    overlaps.stream().anyMatch(Overlap::isCertain) ? "did" : "may have",
+                    listed(overlaps, RunningJobAssert::describe));
+        }
+        if (actual.allocations().stream()
+                .allMatch(one -> one.taskStates().values().stream().allMatch(task -> task.startedAt() == null))) {
+            failWithMessage(
+                    "Expected that job %s never ran twice, but it has never run:%n%s",
+                    actual.id(), listed(actual.allocations(), RunningJobAssert::describe));
+        }
+        return this;
+    }
+
+    private static String describe(Overlap overlap) {
+        Allocation earlier = overlap.earlier().allocation();
+        Allocation later = overlap.later().allocation();
+        return String.format(
+                Locale.ROOT,
+                "%s ran as %s on %s and as %s on %s, for %s%.1f s from %s on%s",
+                earlier.name(),
+                earlier.id(),
+                earlier.nodeName(),
+                later.id(),
+                later.nodeName(),
+                overlap.isCertain() ? "" : "up to ",
+                overlap.length().toMillis() / 1000.0,
+                overlap.later().start().truncatedTo(ChronoUnit.MILLIS),
+                overlap.isCertain()
+                        ? ""
+                        : "; the first client has not told when its copy ended, so assert after the healing");
     }
 
     /** So that the result does not depend on how soon after a submission or a scaling it is asked for. */

@@ -2,36 +2,40 @@ package io.nonet.scenarios.assertions;
 
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ServiceTraffic;
+import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 
 /** Assertions on the answers that clients of a service got. */
 public final class ServiceTrafficAssert extends AbstractAssert<ServiceTrafficAssert, ServiceTraffic> {
-    private static final int SHOWN = 10;
 
     ServiceTrafficAssert(ServiceTraffic actual) {
         super(actual, ServiceTrafficAssert.class);
     }
 
     /**
-     * All requests succeeded. Waits until each instance has had its chance to fail, and for the answers to current requests. Fails if there were no requests, since that would prove nothing; to
-     * require a certain number, use {@link #hasGoodAnswers}.
+     * All requests succeeded. It first waits until Nomad has finished an update, a scaling or a drain that is under way, and until each instance
+     * has had its chance to fail. Fails if there were no requests, since that would prove nothing; to require a certain number, use {@link
+     * #hasGoodAnswers}.
+     *
+     * @throws IllegalStateException if the traffic was closed during such a change
      */
     public ServiceTrafficAssert hasNoFailures() {
+        return hasNoOutageLongerThan(Duration.ZERO);
+    }
+
+    /**
+     * No outage took longer than this. An outage lasts from a failed request to the last of those that follow it with breaks of less than a
+     * second, even if other requests succeed in between. It waits as {@link #hasNoFailures} does, and for the end of an outage that goes on.
+     */
+    public ServiceTrafficAssert hasNoOutageLongerThan(Duration limit) {
         isNotNull();
-        actual.awaitAnswers();
-        List<Answered> requests = actual.requests();
-        List<Answered> failures = requests.stream().filter(Answered::isFailure).toList();
-        if (requests.isEmpty()) {
+        actual.outageLongerThan(limit)
+                .ifPresent(outage -> failWithMessage(
+                        "%s%nExpected %s.",
+                        outage, limit.isZero() ? "no failure" : "no outage of more than " + limit.toMillis() + " ms"));
+        if (actual.requests().isEmpty()) {
             failWithMessage("Expected requests without failures, but there were no requests");
-        }
-        if (!failures.isEmpty()) {
-            String first =
-                    failures.stream().limit(SHOWN).map(one -> "  - " + one).collect(Collectors.joining("\n"));
-            failWithMessage(
-                    "Expected all %d requests to succeed, but %d failed:%n%s%s",
-                    requests.size(), failures.size(), first, failures.size() > SHOWN ? "\n  …" : "");
         }
         return this;
     }

@@ -31,6 +31,7 @@ record JobTasks(RunningJob job) {
 
     /** Returns the logs of the current version, oldest first, and of all tasks if none is named. */
     String logs(Optional<String> task) {
+        new JobWaits(job).requireAllocations();
         JobVersion version = JobVersion.current(job.cluster(), job.spec());
         task.ifPresent(
                 name -> requireTask(name, version.model().tasks().stream().map(TaskBlock::name)));

@@ -4,8 +4,8 @@ import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.NodeReset;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.VolumeReset;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Mounts;
@@ -46,7 +46,7 @@ final class JobVolumes {
 
     /** Notes those of its arguments that are missing, so that the reset between tests removes them again. */
     private static final String NOTE_PATHS =
-            "for path; do [ -e \"$path\" ] || printf '%s\\0' \"$path\"; done >>" + VolumeReset.PATHS_OF_JOBS;
+            "for path; do [ -e \"$path\" ] || printf '%s\\0' \"$path\"; done >>" + NodeReset.PATHS_OF_JOBS;
 
     /** Makes {@code $1} lead to the shared folder {@code $2}. */
     private static final String LINK = """

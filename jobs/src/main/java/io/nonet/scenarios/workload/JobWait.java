@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.PoststartTasks;
 import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.StartBlocker.Limit;
 import io.nonet.jobs.internal.model.EventType;
@@ -222,7 +223,9 @@ final class JobWait {
             return state.version().isDead() || !allocation.isEnded();
         }
         Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
-        boolean wasHealthy = verdict != null && Boolean.TRUE.equals(verdict.healthy());
+        boolean wasHealthy = verdict != null
+                && Boolean.TRUE.equals(verdict.healthy())
+                && !PoststartTasks.isOne(state.version().model(), allocation, task.name());
         boolean isOldNews = endedBefore != null && endedBefore.contains(allocation.id());
         return !wasHealthy && !isOldNews && !isRetriedSoon(allocation, state);
     }

@@ -7,6 +7,7 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.EarlyExitCheck;
 import io.nonet.jobs.internal.health.JobVersion;
+import io.nonet.jobs.internal.health.PoststartTasks;
 import io.nonet.jobs.internal.health.StartBlocker.Limit;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -98,15 +99,24 @@ record JobWaits(RunningJob job, Limit limitBy) {
         Function<JobState, Optional<String>> byAgents =
                 staying(model -> Uptime.forWait(model, job.cluster()), JobState::lackOfHealth);
         return state -> {
-            Optional<String> lack = byAgents.apply(state).or(state::lackOnMachines);
+            Optional<String> lack = byAgents.apply(state)
+                    .or(() -> PoststartTasks.unfinished(
+                            state.version().model(),
+                            state.allocations(),
+                            job.cluster().timeline().instant()))
+                    .or(state::lackOnMachines);
             if (lack.isEmpty()) {
-                EarlyExitCheck.watch(
-                        job.cluster(),
-                        state.version(),
-                        state.live().stream().map(AllocationHealth::allocation).toList());
+                watch(state);
             }
             return lack;
         };
+    }
+
+    private void watch(JobState state) {
+        EarlyExitCheck.watch(
+                job.cluster(),
+                state.version(),
+                state.live().stream().map(AllocationHealth::allocation).toList());
     }
 
     /** Adds to a condition that the allocations have stayed up. Each version has its own time. */
@@ -141,6 +151,9 @@ record JobWaits(RunningJob job, Limit limitBy) {
             withCanaries.filter(JobVersion::awaitsPromotion).ifPresent(this::promote);
             boolean isPromoted = withCanaries.get().groups().values().stream()
                     .allMatch(group -> group.promoted() || group.desiredCanaries() == 0);
+            if (isPromoted) {
+                watch(state);
+            }
             return isPromoted ? Optional.empty() : Optional.of("not all canaries are healthy");
         });
     }
@@ -203,11 +216,12 @@ record JobWaits(RunningJob job, Limit limitBy) {
     }
 
     /** Callers reach any version, and need no Nomad. So that is asked only if there is no instance. */
-    void passing(String service, Duration limit) {
-        Supplier<Optional<String>> lack =
-                () -> job.cluster().consul().health().passing(service).isEmpty()
-                        ? Optional.of("Consul lists no passing instance")
-                        : Optional.empty();
+    void passing(String service, TrafficRequest request, Duration limit) {
+        Supplier<Optional<String>> lack = () -> job.cluster().consul().health().passing(service).stream()
+                        .noneMatch(request::mayGoTo)
+                ? Optional.of("Consul lists no passing instance"
+                        + (request.tags().isEmpty() ? "" : " with the tag " + String.join(" and ", request.tags())))
+                : Optional.empty();
         if (Polling.await("Consul's answer on service " + service, limit)
                 .until(lack::get, any -> true)
                 .isPresent()) {
@@ -215,10 +229,10 @@ record JobWaits(RunningJob job, Limit limitBy) {
         }
     }
 
-    private void requireAllocations() {
+    void requireAllocations() {
         if (SubmittedJobs.model(job).isParent()) {
             throw new IllegalStateException("Job " + job.id() + " is periodic or parameterized, and has no allocations"
-                    + " of its own; wait for the job that dispatch() or work() returns");
+                    + " of its own; use the job that dispatch() returns");
         }
     }
 

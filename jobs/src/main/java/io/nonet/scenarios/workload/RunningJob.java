@@ -19,8 +19,12 @@ import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.observe.internal.FileErrors;
 import io.nonet.scenarios.workload.internal.AgentsView;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -240,12 +244,13 @@ public final class RunningJob {
     }
 
     /**
-     * Starts clients that request a path from the job's first service in Consul, once an instance of any version passes its checks. Returns
+     * Starts clients that request a path from the job's service in Consul, once an instance of any version passes its checks. Returns
      * after the first answer, whether good or bad.
      *
      * <p>They send about ninety requests a second, and none to an address outside the cluster.
      *
      * @throws IllegalStateException if the job has no such service
+     * @throws IllegalArgumentException if it has several services; see {@link TrafficRequest#withService}
      */
     public ServiceTraffic traffic(String path) {
         return traffic(TrafficRequest.of("GET", path));
@@ -256,7 +261,7 @@ public final class RunningJob {
         return traffic(TrafficRequest.of("GET", path), limit);
     }
 
-    /** Starts such clients with a method, headers or a check of the answers' bodies. */
+    /** Starts such clients with a method, headers or a check of the answers' bodies, or for a certain service or tag. */
     public ServiceTraffic traffic(TrafficRequest request) {
         // Nomad goes by the agents, which may tell the servers later.
         return traffic(request, new JobWaits(this), AgentsView.KNOWN_TO_SERVERS);
@@ -267,11 +272,9 @@ public final class RunningJob {
     }
 
     private ServiceTraffic traffic(TrafficRequest request, JobWaits waits, Duration limit) {
-        String service = services().stream()
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("Job " + id() + " registers no service in Consul"));
-        waits.passing(service, limit);
-        ServiceTraffic traffic = ServiceTraffic.discovering(cluster, service, request);
+        String service = request.serviceIn(model);
+        waits.passing(service, request, limit);
+        ServiceTraffic traffic = ServiceTraffic.discovering(cluster, service, request, Optional.of(this));
         try {
             Polling.await("an answer of " + service, Polling.SOON)
                     .until(() -> !traffic.requests().isEmpty());
@@ -391,6 +394,26 @@ public final class RunningJob {
     }
 
     /**
+     * Starts the work of a job of any type: launches a periodic one now, and dispatches a parameterized one.
+     *
+     * @param with meta and payload for a parameterized job
+     * @return the job that has the allocations, which for other jobs is this one
+     * @throws JobFileException if Nomad refuses the dispatch, or the payload cannot be read
+     */
+    public RunningJob work(JobNeeds.Dispatch with) {
+        try {
+            byte[] payload = with.payload().isEmpty() || model.parameters().isEmpty()
+                    ? new byte[0]
+                    : Files.readAllBytes(with.payload().get());
+            return SubmittedJobs.launch(
+                    this, with.meta(), payload, "Set --payload FILE and --meta NAME=VALUE, or use JobNeeds.Dispatch.");
+        } catch (IOException e) {
+            throw new JobFileException(
+                    "Cannot read the payload " + with.payload().orElseThrow() + ": " + FileErrors.reason(e), e);
+        }
+    }
+
+    /**
      * What the tasks of the current version have written so far, as far as Nomad keeps it: for each task its stdout, and then its stderr.
      * It has allocations that have ended, but none whose client Nomad has lost. Does not wait, and is empty before a task has started.
      */
@@ -504,7 +527,11 @@ public final class RunningJob {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** @throws IllegalArgumentException if the node is no Nomad client, so that nothing could run there */
     public List<Allocation> runningOn(NodeSpec client) {
+        if (!client.is(Role.NOMAD_CLIENT)) {
+            throw new IllegalArgumentException(client.name() + " is no Nomad client, so it never runs job " + id());
+        }
         return running().stream()
                 .filter(allocation -> allocation.nodeName().equals(client.name()))
                 .toList();

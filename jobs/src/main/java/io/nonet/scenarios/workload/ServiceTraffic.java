@@ -1,11 +1,14 @@
 package io.nonet.scenarios.workload;
 
+import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.relay.Relay;
@@ -17,6 +20,7 @@ import io.nonet.scenarios.workload.internal.Instances;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,9 +30,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Several clients that send requests to a service, one after the other, until they are stopped. Each request is recorded.
@@ -56,6 +62,14 @@ public final class ServiceTraffic implements AutoCloseable {
     private final IntSupplier round;
 
     private volatile boolean isClosed;
+
+    /** Present for the traffic of a {@link RunningJob}. */
+    private Optional<RunningJob> job = Optional.empty();
+
+    private Optional<ChangesUnderWay> changes = Optional.empty();
+
+    /** What Nomad had not finished when the clients were stopped. */
+    private volatile Optional<String> cutShort = Optional.empty();
 
     private ServiceTraffic(
             String service,
@@ -148,18 +162,29 @@ public final class ServiceTraffic implements AutoCloseable {
      * @param path the path to request, such as {@code /health}
      */
     public static ServiceTraffic discovering(Cluster cluster, String service, String path) {
-        return discovering(cluster, service, TrafficRequest.of("GET", path));
+        return discovering(cluster, service, TrafficRequest.of("GET", path), Optional.empty());
     }
 
-    static ServiceTraffic discovering(Cluster cluster, String service, TrafficRequest request) {
+    static ServiceTraffic discovering(
+            Cluster cluster, String service, TrafficRequest request, Optional<RunningJob> job) {
         cluster.timeline().keepSecret(request.secrets());
         Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
-        return inTurns(
+        ServiceTraffic traffic = inTurns(
                 cluster,
                 service,
                 request,
-                () -> instances.now().stream().map(Instance::of).toList(),
+                () -> instances.now().stream()
+                        .filter(request::mayGoTo)
+                        .map(Instance::of)
+                        .toList(),
                 instances::close);
+        traffic.job = job;
+        traffic.changes = job.map(own -> new ChangesUnderWay(
+                own,
+                service,
+                allocation -> instances.everHad(
+                        listed -> Instance.of(listed).allocation().equals(allocation.id()))));
+        return traffic;
     }
 
     /** Like {@link #discovering(Cluster, String)}, for a service with checks and the provider {@code nomad}. */
@@ -265,6 +290,54 @@ public final class ServiceTraffic implements AutoCloseable {
                 .until(() -> Collections.disjoint(waiting.entrySet(), now.entrySet()));
     }
 
+    /**
+     * Tells of the longest outage if that is longer than a limit, or if the clients were stopped before its end. An outage lasts from a failed
+     * request to the last of those that follow it with breaks of less than a second. Unless one is too long already, this first waits until Nomad
+     * has finished the changes that it has begun, until each instance has got a request after that, and for the end of an outage that goes on.
+     *
+     * @throws IllegalStateException if there is none, but the clients were stopped during such a change
+     * @throws ConditionTimeoutException if a change does not finish
+     */
+    public Optional<String> outageLongerThan(Duration limit) {
+        Supplier<Optional<Outage>> tooLong = () -> Outage.in(requests()).stream()
+                .max(Comparator.comparing(Outage::length))
+                .filter(longest -> longest.length().compareTo(limit) > 0);
+        AtomicReference<Optional<String>> unfinished = new AtomicReference<>(Optional.empty());
+        Duration patience =
+                changes.map(ChangesUnderWay::limit).orElse(READY_AGAIN).plus(limit);
+        try {
+            await("the end of what may cause an outage", patience)
+                    .pollInSameThread()
+                    .until(() -> {
+                        if (isClosed || tooLong.get().isPresent()) {
+                            return true;
+                        }
+                        unfinished.set(changes.flatMap(ChangesUnderWay::underWay));
+                        if (requireNonNull(unfinished.get()).isPresent()) {
+                            return false;
+                        }
+                        awaitAnswers();
+                        return Outage.in(requests()).stream()
+                                .allMatch(outage -> answeredUntil() > outage.end() + Outage.BREAK);
+                    });
+        } catch (ConditionTimeoutException e) {
+            throw requireNonNull(unfinished.get())
+                    .map(change -> new ConditionTimeoutException("The traffic to " + service
+                            + " proves nothing yet: after " + patience.toSeconds() + " s, " + change))
+                    .orElse(e);
+        }
+        List<Answered> all = requests();
+        Predicate<Outage> lasts = outage -> !outage.isFollowedBy(Math.max(1, round.getAsInt()), all);
+        Optional<Outage> found = tooLong.get()
+                .or(() ->
+                        Outage.in(all).stream().filter(lasts.and(_ -> isClosed)).findFirst());
+        if (found.isEmpty() && cutShort.isPresent()) {
+            throw new IllegalStateException("The traffic to " + service + " was closed too early to prove anything: "
+                    + cutShort.get() + ". Assert before you close it, or call awaitHealthy() first.");
+        }
+        return found.map(outage -> new OutageWords(service, job, timeline).of(outage, lasts.test(outage), all));
+    }
+
     /** The moment of the timeline before which all requests have ended: the start of the oldest one under way, or else now. */
     public long answeredUntil() {
         long now = timeline.nanos();
@@ -323,10 +396,14 @@ public final class ServiceTraffic implements AutoCloseable {
     /** Stops the clients, and waits for their last answers. Safe to repeat. */
     @Override
     public void close() {
-        isClosed = true;
-        try {
-            sending.close();
+        try (sending) {
+            if (!isClosed && !Thread.currentThread().isInterrupted()) {
+                cutShort = changes.flatMap(ChangesUnderWay::underWay);
+            }
+        } catch (ClientException | MachineException e) {
+            cutShort = Optional.of("Nomad did not tell whether a change was under way (" + e.getMessage() + ")");
         } finally {
+            isClosed = true;
             stopDiscovery.run();
         }
     }

@@ -4,9 +4,6 @@ import io.nonet.client.ApiException;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.observe.internal.FileErrors;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 
 /** Makes a {@link RunningJob} of a job that Nomad already has, or of a child that it starts. For Nonet's own modules only. */
@@ -25,26 +22,6 @@ public final class SubmittedJobs {
     /** What Nonet has read from the version with which this object was made. */
     public static JobModel model(RunningJob job) {
         return job.model;
-    }
-
-    /**
-     * Starts the job's work now: launches a periodic job, dispatches a parameterized one. Does nothing for other jobs.
-     *
-     * @param with meta and payload for a parameterized job
-     * @return the job that has the allocations
-     * @throws JobFileException if Nomad refuses the dispatch, or the payload cannot be read
-     */
-    public static RunningJob work(RunningJob job, JobNeeds.Dispatch with) {
-        try {
-            byte[] payload = with.payload().isEmpty() || job.model.parameters().isEmpty()
-                    ? new byte[0]
-                    : Files.readAllBytes(with.payload().get());
-            return launch(
-                    job, with.meta(), payload, "Set --payload FILE and --meta NAME=VALUE, or use JobNeeds.Dispatch.");
-        } catch (IOException e) {
-            throw new JobFileException(
-                    "Cannot read the payload " + with.payload().orElseThrow() + ": " + FileErrors.reason(e), e);
-        }
     }
 
     /** The dispatch of a job that is also periodic has a periodic child. */

@@ -2,8 +2,14 @@ package io.nonet.scenarios.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.client.consul.ServiceInstance;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import nonet.internal.okhttp3.Headers;
 import nonet.internal.okhttp3.Request;
 import nonet.internal.okhttp3.RequestBody;
@@ -24,9 +30,19 @@ public final class TrafficRequest {
     private final @Nullable RequestBody body;
     private final Headers headers;
     private final Predicate<String> check;
+    private final Optional<String> service;
+    private final List<String> tags;
 
     private TrafficRequest(
-            String method, String path, @Nullable RequestBody body, Headers headers, Predicate<String> check) {
+            String method,
+            String path,
+            @Nullable RequestBody body,
+            Headers headers,
+            Predicate<String> check,
+            Optional<String> service,
+            List<String> tags) {
+        this.service = service;
+        this.tags = tags;
         this.method = method;
         this.path = path;
         this.body = body;
@@ -40,7 +56,7 @@ public final class TrafficRequest {
     public static TrafficRequest of(String method, String path) {
         return method.matches("POST|PUT|PATCH")
                 ? of(method, path, "")
-                : new TrafficRequest(method, path, null, Headers.of(), any -> true);
+                : new TrafficRequest(method, path, null, Headers.of(), any -> true, Optional.empty(), List.of());
     }
 
     /**
@@ -49,18 +65,80 @@ public final class TrafficRequest {
      * @throws IllegalArgumentException if the method allows none
      */
     public static TrafficRequest of(String method, String path, String body) {
-        return new TrafficRequest(method, path, RequestBody.create(body.getBytes(UTF_8)), Headers.of(), any -> true);
+        return new TrafficRequest(
+                method,
+                path,
+                RequestBody.create(body.getBytes(UTF_8)),
+                Headers.of(),
+                any -> true,
+                Optional.empty(),
+                List.of());
     }
 
     /** A copy with one more header. */
     public TrafficRequest withHeader(String name, String value) {
         return new TrafficRequest(
-                method, path, body, headers.newBuilder().add(name, value).build(), check);
+                method, path, body, headers.newBuilder().add(name, value).build(), check, service, tags);
     }
 
     /** A copy for which an answer also fails unless its body passes this check. Several threads call the check. */
     public TrafficRequest expecting(Predicate<String> bodyCheck) {
-        return new TrafficRequest(method, path, body, headers, check.and(bodyCheck));
+        return new TrafficRequest(method, path, body, headers, check.and(bodyCheck), service, tags);
+    }
+
+    /** A copy for this service of the job. A job with several services needs that. */
+    public TrafficRequest withService(String name) {
+        return new TrafficRequest(method, path, body, headers, check, Optional.of(name), tags);
+    }
+
+    /** A copy for only those instances that have this tag in Consul, and all tags of earlier calls. */
+    public TrafficRequest withTag(String tag) {
+        return new TrafficRequest(
+                method,
+                path,
+                body,
+                headers,
+                check,
+                service,
+                Stream.concat(tags.stream(), Stream.of(tag)).toList());
+    }
+
+    /**
+     * The name of the job's service that it is for.
+     *
+     * @throws IllegalArgumentException if the job has no such service in Consul, or has several and none was chosen
+     */
+    String serviceIn(JobModel job) {
+        List<String> all = job.lastingServices().stream()
+                .map(ServiceBlock::name)
+                .distinct()
+                .toList();
+        if (job.servicesInConsul().isEmpty()) {
+            throw new IllegalStateException("Job " + job.id() + " registers no service in Consul");
+        }
+        if (service.isEmpty() && all.size() > 1) {
+            throw new IllegalArgumentException("Job " + job.id() + " has the services " + String.join(", ", all)
+                    + ", and traffic to one says nothing of the others. Choose one: traffic(TrafficRequest.of(\""
+                    + method + "\", \"" + path + "\").withService(\"" + all.getFirst() + "\"))");
+        }
+        String name = service.orElse(all.getFirst());
+        if (job.servicesInConsul().stream().noneMatch(block -> block.mayBeNamed(name))) {
+            throw new IllegalArgumentException(
+                    "Job " + job.id() + " registers no service " + name + " in Consul; it has "
+                            + job.servicesInConsul().stream()
+                                    .map(ServiceBlock::name)
+                                    .distinct()
+                                    .collect(Collectors.joining(", ")));
+        }
+        return name;
+    }
+
+    List<String> tags() {
+        return tags;
+    }
+
+    boolean mayGoTo(ServiceInstance instance) {
+        return instance.service().tags().containsAll(tags);
     }
 
     String method() {

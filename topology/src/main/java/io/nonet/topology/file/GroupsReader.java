@@ -99,8 +99,8 @@ final class GroupsReader {
         return groups.values();
     }
 
-    boolean haveConsulServers() {
-        return lastWith(Role.CONSUL_SERVER).isPresent();
+    boolean have(Role role) {
+        return lastWith(role).isPresent();
     }
 
     /** The key to blame for an error about all nodes, or about the number of those with a role; else the error's own. */

@@ -162,6 +162,7 @@ public final class TopologyFile {
         keys.put("layout", yaml.text(label -> builder.layout(Layout.of(label))));
         keys.put("groups", groups.reader());
         keys.put("consul", yaml.truth(builder::consul));
+        keys.put("nomad", yaml.truth(builder::nomad));
         keys.put("acl", yaml.truth(builder::acl));
         keys.put("plain-api", yaml.truth(builder::plainApi));
         keys.put("offline", yaml.truth(builder::offline));
@@ -200,7 +201,7 @@ public final class TopologyFile {
         try {
             counts.forEach(Runnable::run);
             groups.all().forEach(builder::group);
-            Topology stated = requireStatedConsul(builder.build());
+            Topology stated = requireStatedAgents(builder.build());
             if (profiles.isEmpty() || TopologyParts.of(stated).like().isPresent()) {
                 return stated;
             }
@@ -221,10 +222,14 @@ public final class TopologyFile {
         });
     }
 
-    private Topology requireStatedConsul(Topology topology) {
-        if (!topology.hasConsul() && (yaml.keys().contains("consul-servers") || groups.haveConsulServers())) {
-            throw new TopologyException("consul", "true", "false")
-                    .saying("this leaves Consul out, but the file also asks for Consul servers. Remove one of both.");
+    private Topology requireStatedAgents(Topology topology) {
+        for (Role role : Role.values()) {
+            Agent agent = role.runsNomad() ? Agent.NOMAD : Agent.CONSUL;
+            if (!topology.agents().contains(agent) && (yaml.keys().contains(role.label() + "s") || groups.have(role))) {
+                throw new TopologyException(agent.label(), "true", "false")
+                        .saying("this leaves " + agent.title() + " out, but the file also asks for " + agent.title()
+                                + (role == Role.NOMAD_CLIENT ? " clients" : " servers") + ". Remove one of both.");
+            }
         }
         return topology;
     }

@@ -82,8 +82,10 @@ final class TopologyWriter {
         if (!topology.drivers().equals(usual.drivers())) {
             line(0, "drivers", list(topology.drivers().stream().map(Driver::label)));
         }
-        if (!topology.hasConsul()) {
-            line(0, "consul", false);
+        for (Agent agent : Agent.values()) {
+            if (!topology.agents().contains(agent)) {
+                line(0, agent.label(), false);
+            }
         }
         flag(0, "acl", topology.acl());
         flag(0, "plain-api", topology.plainApi());

@@ -106,7 +106,9 @@ public record ServiceCatalog(Cluster cluster) {
     }
 
     private Map<String, List<String>> inNomad() {
-        return nomad(client -> client.inNamespace("*").services().names());
+        return cluster.topology().hasNomad()
+                ? nomad(client -> client.inNamespace("*").services().names())
+                : Map.of();
     }
 
     private <T> T consul(Function<ConsulClient, T> call) {

@@ -118,9 +118,10 @@ final class JunitReplay {
             if (layout != Layout.NINE) {
                 values.add("layout = " + JavaSource.literal(layout.label()));
             }
-            List<String> flags = List.of("noConsul", "acl", "plainApi", "connect", "vault", "offline");
+            List<String> flags = List.of("noConsul", "noNomad", "acl", "plainApi", "connect", "vault", "offline");
             List<Boolean> set = List.of(
                     !topology.hasConsul(),
+                    !topology.hasNomad(),
                     topology.acl(),
                     topology.plainApi(),
                     topology.connect(),
@@ -140,6 +141,7 @@ final class JunitReplay {
         try {
             Topology described = Topology.builder()
                     .consul(wanted.hasConsul())
+                    .nomad(wanted.hasNomad())
                     .acl(wanted.acl())
                     .plainApi(wanted.plainApi())
                     .connect(wanted.connect())

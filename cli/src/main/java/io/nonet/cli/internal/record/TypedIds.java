@@ -29,7 +29,9 @@ record TypedIds(List<String> words, List<NodesNamed> nodes) {
 
     /** Asks Nomad only if a word looks like an ID. It needs no leader. */
     static TypedIds in(List<String> words, Cluster cluster) {
-        if (!words.get(0).equals("exec") || candidates(words).isEmpty()) {
+        if (!words.get(0).equals("exec")
+                || !cluster.topology().hasNomad()
+                || candidates(words).isEmpty()) {
             return new TypedIds(words, List.of());
         }
         Map<String, String> clients = new LinkedHashMap<>();

@@ -185,7 +185,7 @@ public final class ScenarioCommand extends CliCommand {
         private final UpgradeOptions upgrade = new UpgradeOptions();
 
         @Mixin
-        private final TopologyOptions options = new TopologyOptions();
+        private final TopologyOptions options = TopologyOptions.withNoNomad();
 
         @Mixin
         private final CloudRun cloud = new CloudRun();
@@ -200,7 +200,7 @@ public final class ScenarioCommand extends CliCommand {
                     .add("For upgrades and drills", "--from --to --system --mistake")
                     .add(
                             "The cluster",
-                            "--like --like-var --layout --config --no-config --cluster --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
+                            "--like --like-var --layout --config --no-config --cluster --consul --nomad --binaries --no-consul --no-nomad --acl --connect --vault --plain-api --allow --offline --client-disks")
                     .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                     .arrangeOptions(line);
         }

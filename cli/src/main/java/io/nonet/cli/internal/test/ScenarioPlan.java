@@ -108,7 +108,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
                 return withOwnSettings(grown, own, options);
             }
         }
-        if (options.choosesNodes() || !chosen.hasConsul()) {
+        if (options.choosesNodes() || !chosen.hasConsul() || !chosen.hasNomad()) {
             List<String> lacks = scenario.lacks(chosen);
             throw misfit(
                     scenario,

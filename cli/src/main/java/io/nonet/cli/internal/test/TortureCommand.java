@@ -144,7 +144,7 @@ public final class TortureCommand extends ClusterCommand {
     private boolean shrink;
 
     @Mixin
-    private final TopologyOptions options = new TopologyOptions();
+    private final TopologyOptions options = TopologyOptions.withNoNomad();
 
     @Mixin
     private NoRepair noRepair = new NoRepair();
@@ -156,7 +156,7 @@ public final class TortureCommand extends ClusterCommand {
                 .add("Repeating a run", "--seed --save --schedule --shrink")
                 .add(
                         "The cluster",
-                        "--name --like --like-var --layout --config --no-config --consul --nomad --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
+                        "--name --like --like-var --layout --config --no-config --consul --nomad --binaries --no-consul --no-nomad --acl --connect --vault --plain-api --allow --offline --client-disks")
                 .arrangeOptions(line);
     }
 
@@ -181,6 +181,9 @@ public final class TortureCommand extends ClusterCommand {
                 : context.open(name()).topology();
         if (workload != null && workload != Workload.VARIABLES && !topology.hasConsul()) {
             throw wrong("--workload: expected variables on a cluster without Consul, found " + workload.word());
+        }
+        if (workload == Workload.VARIABLES && !topology.hasNomad()) {
+            throw wrong("--workload variables: expected a cluster with Nomad");
         }
         if (workload == Workload.QUEUE
                 && topology.nomadClients(ShippedJobs.driver(topology)).isEmpty()) {

@@ -138,7 +138,7 @@ public final class UpCommand extends CliCommand {
     private boolean dryRun;
 
     @Mixin
-    private final TopologyOptions options = new TopologyOptions();
+    private final TopologyOptions options = TopologyOptions.withNoNomad();
 
     @Mixin
     private final UpJobs jobOptions = new UpJobs();
@@ -159,7 +159,7 @@ public final class UpCommand extends CliCommand {
                         "--name --layout --like --like-var --consul --nomad --dashboard --dry-run --help")
                 .add(
                         "The cluster",
-                        "--config --no-config --consul-config --nomad-config --binaries --no-consul --acl --connect --vault --plain-api --allow --offline --client-disks")
+                        "--config --no-config --consul-config --nomad-config --binaries --no-consul --no-nomad --acl --connect --vault --plain-api --allow --offline --client-disks")
                 .add(
                         "Jobs, and what they need",
                         "--jobs " + UpJobs.KEYS.stream().map(Key::option).collect(Collectors.joining(" ")))

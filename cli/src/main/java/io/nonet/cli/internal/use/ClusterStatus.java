@@ -148,7 +148,7 @@ public record ClusterStatus(CheckedStatus status) {
                 "Next steps:",
                 "  eval \"$(./nonet env" + name + ")\"",
                 topology().hasConsul() ? "  consul members" : "  nomad server members",
-                "  nomad node status",
+                topology().hasNomad() ? "  nomad node status" : "  consul catalog services",
                 "  ./nonet ui" + name,
                 "  ./nonet down" + name));
         return lines;

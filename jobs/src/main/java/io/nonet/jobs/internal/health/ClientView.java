@@ -163,7 +163,8 @@ public final class ClientView {
                 .anyMatch(fault -> fault instanceof TaskPartition cut && cutsOff(cut.links(), allocation.nodeName()));
     }
 
-    private boolean canReport(Allocation allocation) {
+    /** Whether no fault keeps its client from talking to Nomad's servers. */
+    public boolean canReport(Allocation allocation) {
         String node = allocation.nodeName();
         return !isOff(allocation)
                 && faults.stream()

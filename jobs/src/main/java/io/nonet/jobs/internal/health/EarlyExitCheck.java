@@ -8,6 +8,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.LateChecks;
@@ -32,12 +33,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fails a test at its end if a task exited by itself soon after a wait had accepted it as healthy. Thanks to this late check, the wait need
- * not last until the task is old enough to rule out an early crash.
+ * not last until the task is old enough to rule out an early crash. The test's end waits for what is left of that time.
  *
  * <p>A test may end while Nomad is down. Then the processes on the machines show that their tasks have stayed up. If they do not, this heals
  * the faults of the test, and asks Nomad why. If that fails, too, the test is inconclusive.
@@ -59,6 +61,9 @@ public final class EarlyExitCheck {
     /** When the healthy process of a task was first found missing on its machine. */
     private final Map<Task, Instant> missedAt = new HashMap<>();
 
+    /** When a test first did something to each node of these allocations. A later test of the same set-up has another timeline. */
+    private final Map<String, Instant> touchedAt = new HashMap<>();
+
     private boolean isOver;
 
     private record Task(String allocation, String name) {}
@@ -77,11 +82,8 @@ public final class EarlyExitCheck {
 
     /** Takes the allocations that were called healthy just now. */
     public static void watch(Cluster cluster, JobVersion version, List<Allocation> healthy) {
-        Instant oldEnough = cluster.timeline().instant().minus(Uptime.SHORTEST_RUN);
         List<Allocation> young = healthy.stream()
-                .filter(one -> one.taskStates().values().stream()
-                        .anyMatch(task ->
-                                task.startedAt() != null && task.startedAt().isAfter(oldEnough)))
+                .filter(one -> isYoung(one, cluster.timeline().instant()))
                 .toList();
         if (!young.isEmpty() && !version.model().isBatch()) {
             LateChecks.of(cluster.name())
@@ -89,17 +91,74 @@ public final class EarlyExitCheck {
         }
     }
 
-    private void check() {
+    private void check(boolean isLast) {
         if (isOver) {
             return;
         }
+        noteTouches();
+        if (isLast) {
+            watchOut();
+        }
         boolean isLastLook = cluster.timeline().instant().isAfter(since.plus(Uptime.SHORTEST_RUN));
-        for (Allocation allocation : allocations()) {
+        check(allocations());
+        isOver = isLastLook;
+    }
+
+    /** Waits until no task is left that could still crash young, and fails as soon as one does. */
+    private void watchOut() {
+        if (!isTooEarlyFor(young)) {
+            return;
+        }
+        Waiting.await("the tasks of job " + version.spec().id() + " to outlive an early crash")
+                .pollInterval(Duration.ofMillis(250))
+                .pollInSameThread()
+                .atMost(Uptime.SHORTEST_RUN.plus(AFTER_HEALING))
+                .until(() -> {
+                    List<Allocation> now;
+                    try {
+                        now = version.history().allocations();
+                    } catch (ClientException e) {
+                        return !isTooEarlyFor(young);
+                    }
+                    check(now);
+                    return !isTooEarlyFor(young.stream()
+                            .filter(watched -> now.stream()
+                                    .anyMatch(one -> one.id().equals(watched.id()) && one.isMeantToRunAndDoes()))
+                            .toList());
+                });
+    }
+
+    private boolean isTooEarlyFor(List<Allocation> allocations) {
+        Instant now = cluster.timeline().instant();
+        // The clock of a client may be ahead.
+        return now.isBefore(since.plus(Uptime.SHORTEST_RUN))
+                && allocations.stream().anyMatch(one -> !touchedAt.containsKey(one.nodeName()) && isYoung(one, now));
+    }
+
+    private static boolean isYoung(Allocation allocation, Instant now) {
+        return allocation.taskStates().values().stream()
+                .anyMatch(task -> task.startedAt() != null
+                        && now.isBefore(task.startedAt().plus(Uptime.SHORTEST_RUN)));
+    }
+
+    private void noteTouches() {
+        List<TimedObservation<?>> later = cluster.timeline().snapshot().all().stream()
+                .filter(seen -> seen.time().isAfter(since))
+                .toList();
+        for (Allocation allocation : young) {
+            later.stream()
+                    .filter(seen -> touches(seen.observation(), allocation.nodeName()))
+                    .findFirst()
+                    .ifPresent(seen -> touchedAt.putIfAbsent(allocation.nodeName(), seen.time()));
+        }
+    }
+
+    private void check(List<Allocation> now) {
+        for (Allocation allocation : now) {
             if (young.stream().anyMatch(watched -> watched.id().equals(allocation.id()))) {
                 lastingTasks(allocation).forEach(task -> check(allocation, task.name()));
             }
         }
-        isOver = isLastLook;
     }
 
     private List<TaskBlock> lastingTasks(Allocation allocation) {
@@ -233,14 +292,13 @@ public final class EarlyExitCheck {
                 : crash;
     }
 
-    /** Whether a signal has asked it to end, or the test has done something to its node, its calls or its tasks before. */
+    /** Whether a signal has asked it to end, or the test has done something to its node, its calls or its tasks, or has closed a server that it exposed. */
     private boolean mayBeTheTests(Allocation allocation, Uptime.Crash crash) {
         return List.of("1", "2", "15").contains(crash.exit().details().getOrDefault("signal", ""))
-                || cluster.timeline().snapshot().all().stream()
-                        .filter(seen -> seen.time().isAfter(since)
-                                && seen.time().isBefore(crash.time().plus(MOMENT)))
-                        .map(TimedObservation::observation)
-                        .anyMatch(seen -> touches(seen, allocation.nodeName()));
+                || Stream.concat(
+                                Stream.ofNullable(touchedAt.get(allocation.nodeName())),
+                                ClusterParts.of(cluster).exposureClosedAt().stream())
+                        .anyMatch(time -> time.isBefore(crash.time().plus(MOMENT)));
     }
 
     private static boolean touches(Observation seen, String node) {

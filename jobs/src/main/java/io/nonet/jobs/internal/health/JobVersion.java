@@ -183,7 +183,7 @@ public final class JobVersion {
         return allocation.clientDescription().contains("max_run_duration");
     }
 
-    private boolean isMain(Allocation allocation, String task) {
+    boolean isMain(Allocation allocation, String task) {
         return model.tasksOf(allocation.taskGroup()).stream()
                 .noneMatch(block -> block.name().equals(task) && !block.isMain());
     }

@@ -101,6 +101,11 @@ public final class Instances implements AutoCloseable {
         return latest == null ? List.of() : latest.getValue();
     }
 
+    /** Whether such an instance was healthy in any answer so far. */
+    public boolean everHad(Predicate<ServiceInstance> wanted) {
+        return answers.descendingMap().values().stream().flatMap(List::stream).anyMatch(wanted);
+    }
+
     /** The lowest number of healthy instances since this moment of the timeline. */
     public int fewestSince(long nanos) {
         var before = answers.floorEntry(nanos);

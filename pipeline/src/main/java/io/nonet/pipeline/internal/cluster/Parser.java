@@ -32,7 +32,12 @@ public final class Parser implements AutoCloseable {
         this.lone = host.engine().get().loneMachine(versions(base));
     }
 
+    /** @throws JobFileException if the cluster has no Nomad */
     public static Versions versions(Topology topology) {
+        if (!topology.hasNomad()) {
+            throw new JobFileException(
+                    "A job needs Nomad, which this cluster leaves out.\n  What to do: Launch one without --no-nomad, and without nomad: false in its topology file.");
+        }
         return topology.versions(topology.nomadServers().get(0));
     }
 

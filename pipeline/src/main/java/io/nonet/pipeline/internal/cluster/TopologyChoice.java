@@ -13,6 +13,7 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.LIKE_VAR;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NOMAD;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONFIG;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONSUL;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_NOMAD;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.OFFLINE;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.PLAIN_API;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.VAULT;
@@ -148,12 +149,24 @@ public final class TopologyChoice {
 
     /** The options that choose nodes and settings, as words of a command line. */
     public List<String> shapeWords() {
-        return wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, ALLOW, CONNECT, CLIENT_DISKS, VAULT);
+        return wordsOf(
+                LIKE,
+                LIKE_VAR,
+                LAYOUT,
+                NO_CONSUL,
+                NO_NOMAD,
+                ACL,
+                PLAIN_API,
+                OFFLINE,
+                ALLOW,
+                CONNECT,
+                CLIENT_DISKS,
+                VAULT);
     }
 
     /** Returns the options that choose nodes. */
     public List<String> nodeWords() {
-        return wordsOf(LIKE, LAYOUT, NO_CONSUL);
+        return wordsOf(LIKE, LAYOUT, NO_CONSUL, NO_NOMAD);
     }
 
     private List<String> wordsOf(Key... keys) {
@@ -161,11 +174,11 @@ public final class TopologyChoice {
         return all.words(Stream.of(keys).filter(all::isOn).toList());
     }
 
-    /** Whether an option or the file chooses a layout, groups of nodes, or Nomad alone. */
+    /** Whether an option or the file chooses a layout, groups of nodes, or one of the agents alone. */
     public boolean choosesLayout() {
         return !nodeWords().isEmpty()
-                || read().filter(found ->
-                                !Collections.disjoint(found.keys(), List.of("like", "layout", "groups", "consul")))
+                || read().filter(found -> !Collections.disjoint(
+                                found.keys(), List.of("like", "layout", "groups", "consul", "nomad")))
                         .isPresent();
     }
 
@@ -225,7 +238,9 @@ public final class TopologyChoice {
 
     /** Checks that the command line asks for no new cluster, but leaves {@code --offline} and {@code --allow} to {@link #requireEgress}. */
     public void requireAtMostEgressWith(String option) {
-        requireNone(wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, ACL, PLAIN_API, CONNECT, CLIENT_DISKS, VAULT), option);
+        requireNone(
+                wordsOf(LIKE, LIKE_VAR, LAYOUT, NO_CONSUL, NO_NOMAD, ACL, PLAIN_API, CONNECT, CLIENT_DISKS, VAULT),
+                option);
     }
 
     private void requireNone(List<String> shape, String option) {
@@ -291,7 +306,15 @@ public final class TopologyChoice {
         if (settings.isOn(NO_CONSUL) && settings.has(CONSUL)) {
             throw CONSUL.wrong("expected without --no-consul");
         }
-        TopologyBuilder builder = inFile.toBuilder().consul(inFile.hasConsul() && !settings.isOn(NO_CONSUL));
+        if (settings.isOn(NO_NOMAD) && settings.has(NOMAD)) {
+            throw NOMAD.wrong("expected without --no-nomad");
+        }
+        TopologyBuilder builder = inFile.toBuilder()
+                .consul(inFile.hasConsul() && !settings.isOn(NO_CONSUL))
+                .nomad(inFile.hasNomad() && !settings.isOn(NO_NOMAD));
+        if (settings.isOn(NO_NOMAD) && TopologyParts.of(inFile).like().isPresent()) {
+            builder.vault(false);
+        }
         if (settings.isOn(NO_CONSUL) && TopologyParts.of(inFile).like().isPresent()) {
             builder.connect(false);
         }

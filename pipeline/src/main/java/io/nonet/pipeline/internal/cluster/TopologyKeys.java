@@ -28,6 +28,10 @@ public final class TopologyKeys {
 
     public static final Key NO_CONSUL = Key.flag("no-consul", "Launch Nomad without Consul.");
 
+    /** Not among {@link #ALL}: only a command that needs no job takes it. */
+    public static final Key NO_NOMAD =
+            Key.flag("no-nomad", "Launch Consul without Nomad: three servers, or one with --layout single.");
+
     public static final Key ACL =
             Key.flag("acl", "Turn on the ACLs of Consul and Nomad, which deny what no token allows.");
 

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.scenarios.workload.internal.Task;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.Waits;
 import java.util.List;
 
@@ -12,6 +13,7 @@ final class PowerLoss {
     static List<Task> tasksOn(RoundContext context, List<NodeSpec> nodes) {
         return context.jobs.all.stream()
                 .flatMap(job -> nodes.stream()
+                        .filter(node -> node.is(Role.NOMAD_CLIENT))
                         .flatMap(node -> job.running.runningOn(node).stream())
                         .flatMap(one -> Task.of(job.running.nomad(), one.id()).stream()))
                 .filter(task -> task.state().state().equals("running"))

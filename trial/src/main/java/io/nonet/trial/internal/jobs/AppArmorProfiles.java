@@ -10,7 +10,6 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,10 +99,9 @@ public final class AppArmorProfiles {
             }
             // A new version replaces the allocations that have failed, and Nomad keeps their logs.
             List<RunningJob> again = failed.stream()
-                    .map(job -> SubmittedJobs.work(
-                            RunningJob.run(
-                                    job.running.cluster(), job.running.spec().withMeta("nonet_traced", "true")),
-                            job.dispatch))
+                    .map(job -> RunningJob.run(
+                                    job.running.cluster(), job.running.spec().withMeta("nonet_traced", "true"))
+                            .work(job.dispatch))
                     .toList();
             Waits.Condition ended = Waits.that(() -> again.stream()
                     .flatMap(job -> job.allocations().stream())

@@ -20,7 +20,6 @@ import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.StartWatch;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Reach;
@@ -394,8 +393,7 @@ public final class TrialJobs {
 
     /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
     private Optional<String> awaitEnd(TrialJob job, StartObserver observer) {
-        RunningJob work =
-                story.step("start the work of job " + job.id(), () -> SubmittedJobs.work(job.running, job.dispatch));
+        RunningJob work = story.step("start the work of job " + job.id(), () -> job.running.work(job.dispatch));
         observer.submitted(new TrialJob(job, work));
         long began = cluster.timeline().nanos();
         AtomicReference<String> lastReport = new AtomicReference<>("");

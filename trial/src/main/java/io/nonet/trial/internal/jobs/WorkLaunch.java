@@ -5,7 +5,6 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class WorkLaunch {
         if (job.nextLaunch()
                 .filter(cluster.timeline().instant().plus(SOON_DUE)::isAfter)
                 .isEmpty()) {
-            return story.step("start the work of job " + job.id(), () -> SubmittedJobs.work(submitted, job.dispatch));
+            return story.step("start the work of job " + job.id(), () -> submitted.work(job.dispatch));
         }
         Set<String> known = launches(job);
         Supplier<Optional<String>> next =

@@ -1,0 +1,26 @@
+package io.nonet.chaos.internal;
+
+import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.Injections;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.FaultHealer;
+import java.util.List;
+
+/** Lets the reset between tests heal faults. */
+public final class LeftFaults implements FaultHealer {
+    @Override
+    public void heal(Cluster cluster, List<String> ids) {
+        injections(cluster, ids).heal();
+    }
+
+    @Override
+    public void healAndVerify(Cluster cluster, List<String> ids) {
+        injections(cluster, ids).close();
+    }
+
+    private static Injections injections(Cluster cluster, List<String> ids) {
+        FaultInjector injector = FaultInjector.on(cluster);
+        return new Injections(
+                ids.stream().flatMap(id -> injector.injection(id).stream()).toList());
+    }
+}

@@ -1,0 +1,40 @@
+package io.nonet.junit;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.NodeReset;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.VolumeReset;
+import io.nonet.topology.Topology;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A cluster as it was after its launch, before any test. The {@link ClusterReset} of a shared cluster leads back to it. */
+record LaunchState(
+        Topology topology,
+        AgentListings listings,
+        Optional<ConsulSnapshot> consul,
+        NodeReset nodes,
+        VolumeReset volumes) {
+    static LaunchState of(Cluster cluster) {
+        Supplier<NodeReset> nodes = Parallel.begin(() -> NodeReset.ofNew(cluster));
+        Supplier<VolumeReset> volumes = Parallel.begin(() -> VolumeReset.ofNew(cluster));
+        Supplier<Optional<ConsulSnapshot>> consul = Parallel.begin(
+                () -> cluster.topology().hasConsul() ? Optional.of(ConsulSnapshot.of(cluster)) : Optional.empty());
+        return new LaunchState(cluster.topology(), AgentListings.of(cluster), consul.get(), nodes.get(), volumes.get());
+    }
+
+    /**
+     * Restores Consul's store and the machines' files, once no job is left. Returns the settings in files that still differ.
+     */
+    List<String> restoreData(Cluster cluster) {
+        if (!cluster.topology().equals(topology)) {
+            // Another process has changed them, such as a command that the test has run.
+            return List.of("its nodes or their versions");
+        }
+        consul.ifPresent(snapshot -> snapshot.restore(cluster));
+        List<String> changed = nodes.run(cluster);
+        volumes.run(cluster);
+        return changed;
+    }
+}
