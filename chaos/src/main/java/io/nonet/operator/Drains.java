@@ -2,8 +2,10 @@ package io.nonet.operator;
 
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.operator.internal.Words;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
@@ -14,6 +16,7 @@ import java.util.function.BiConsumer;
 record Drains(Session session) {
     void drain(DrainSpec how, List<String> words) {
         Cluster cluster = session.cluster();
+        ClusterParts.of(cluster).require(Agent.NOMAD);
         List<NodeSpec> clients = session.nodes(words);
         List<NodeSpec> others =
                 clients.stream().filter(node -> !node.is(Role.NOMAD_CLIENT)).toList();

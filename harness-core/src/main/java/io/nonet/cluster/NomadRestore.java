@@ -66,10 +66,13 @@ final class NomadRestore {
     NomadRestore(Cluster cluster, Optional<Path> keystore) {
         this.cluster = cluster;
         this.procedure = new Procedure(cluster);
-        this.nomad = AgentSystem.nomad(cluster);
+        // On a cluster without Nomad it only finds the IDs of Consul's agents.
+        this.nomad = new AgentSystem(cluster, Agent.NOMAD);
         keystore.ifPresent(this::readKeys);
         Set<String> files = new HashSet<>(keys.keySet());
-        for (NodeSpec node : nomad.agents()) {
+        for (NodeSpec node : cluster.topology().hasNomad()
+                ? nomad.agents()
+                : cluster.topology().nodes()) {
             if (Machine.find(cluster, node).filter(Machine::isUp).isPresent()) {
                 cluster.shell(node)
                         .exec("cd /var/lib/nomad && grep -hs . client/client-id server/node-id ../consul/node-id")

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * What the agents' APIs list beyond jobs and Consul's store: their settings, keys and registrations, and Nomad's ACLs. A reset compares them
@@ -178,8 +179,17 @@ record AgentListings(Map<Question, JsonNode> answers) {
 
     private List<Question> changedIn(AgentListings other) {
         return answers.keySet().stream()
-                .filter(question -> !answer(question).equals(other.answer(question)))
+                .filter(question -> !inAnyOrder(answer(question)).equals(inAnyOrder(other.answer(question))))
                 .toList();
+    }
+
+    /** The agents make many of their lists from maps. */
+    private static Object inAnyOrder(JsonNode json) {
+        if (json.isObject()) {
+            return json.properties().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, field -> inAnyOrder(field.getValue())));
+        }
+        return json.isArray() ? valuesOf(json).map(AgentListings::inAnyOrder).collect(Collectors.toSet()) : json;
     }
 
     private JsonNode answer(Question question) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
+import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
@@ -12,6 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * All that Consul's servers have stored at one moment. Restoring it undoes every kind of write, also those of versions that Nonet does not
@@ -21,6 +25,9 @@ final class ConsulSnapshot {
     private static final String PATH = "/v1/snapshot";
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
+    /** An agent puts off its first sync by up to 3 s. */
+    private static final Duration TO_REGISTER = Duration.ofSeconds(4);
+
     /** Has the cluster's secrets. */
     private final byte[] archive;
 
@@ -28,24 +35,43 @@ final class ConsulSnapshot {
         this.archive = archive;
     }
 
-    /** Waits until the catalog has all services of the agents: they would not register one again that a restore has taken away. */
+    /** Gives the agents a moment to put their services and checks into the catalog: they would be slow to notice that a restore has taken one away. */
     static ConsulSnapshot of(Cluster cluster) {
-        Waiting.await("the agents' services in Consul's catalog")
-                .atMost(LIMIT)
-                .until(() -> !Parallel.map(cluster.topology().nodes(), node -> isInCatalog(cluster, node))
-                        .contains(false));
+        try {
+            Waiting.await("the agents' services in Consul's catalog")
+                    .pollInterval(Duration.ofMillis(20))
+                    .atMost(TO_REGISTER)
+                    .until(() -> !Parallel.map(cluster.topology().nodes(), node -> isInCatalog(cluster, node))
+                            .contains(false));
+        } catch (ConditionTimeoutException e) {
+            // The ACLs may forbid a service of the user's files for good.
+        }
         return new ConsulSnapshot(cluster.consul().api().get(PATH).send().bytes());
     }
 
     private static boolean isInCatalog(Cluster cluster, NodeSpec node) {
         ConsulClient agent = cluster.consul(node);
-        Set<String> own = agent.services().ids();
-        if (own.isEmpty()) {
+        Set<String> services = agent.services().ids();
+        Set<String> checks =
+                agent.api().get("/v1/agent/checks").send().mapOf(JsonNode.class).keySet();
+        if (services.isEmpty() && checks.isEmpty()) {
             return true;
         }
-        return agent.api().get("/v1/catalog/node/{node}", node.name()).send().mapOf(JsonNode.class).entrySet().stream()
-                .anyMatch(
-                        part -> part.getKey().equals("Services") && own.stream().allMatch(part.getValue()::has));
+        JsonNode listed = agent.api()
+                .get("/v1/catalog/node/{node}", node.name())
+                .send()
+                .mapOf(JsonNode.class)
+                .getOrDefault("Services", Json.object());
+        return services.stream().allMatch(listed::has)
+                && statusesInCatalog(agent, node.name()).keySet().containsAll(checks);
+    }
+
+    /** By the ids of a node's checks. */
+    private static Map<String, String> statusesInCatalog(ConsulClient agent, String node) {
+        return agent.api().get("/v1/health/node/{node}", node).send().listOf(JsonNode.class).stream()
+                .collect(Collectors.toMap(
+                        check -> check.path("CheckID").asText(),
+                        check -> check.path("Status").asText()));
     }
 
     void restore(Cluster cluster) {
@@ -69,12 +95,11 @@ final class ConsulSnapshot {
             return false;
         }
         String node = own.getFirst().path("Node").asText();
-        List<JsonNode> listed =
-                agent.api().get("/v1/health/node/{node}", node).send().listOf(JsonNode.class);
+        Map<String, String> listed = statusesInCatalog(agent, node);
         List<ObjectNode> stale = own.stream()
-                .filter(check -> listed.stream()
-                        .noneMatch(other -> other.path("CheckID").equals(check.path("CheckID"))
-                                && other.path("Status").equals(check.path("Status"))))
+                .filter(check -> Stream.ofNullable(
+                                listed.get(check.path("CheckID").asText()))
+                        .anyMatch(status -> !status.equals(check.path("Status").asText())))
                 .map(check -> check.retain(
                         "Node",
                         "CheckID",

@@ -196,12 +196,9 @@ class CleanSlateIT {
 
     @Test
     @Order(6)
-    void findsANewClusterInPlaceOfTheFaultyOne(Cluster cluster, Timeline timeline) {
-        assertThat(cluster.name()).isNotEqualTo(sharedName);
-        assertThat(timeline.snapshot().values(Step.class))
-                .singleElement()
-                .satisfies(step -> assertThat(step.error())
-                        .hasValueSatisfying(error -> assertThat(error).contains("replaced", "did not close: f1")));
+    void findsItHealed(Cluster cluster) {
+        assertThat(Chaos.on(cluster).active()).isEmpty();
+        assertThat(Readiness.of(cluster).problems()).isEmpty();
     }
 
     @Test
@@ -248,8 +245,9 @@ class CleanSlateIT {
         assertThat(onClients(cluster, "stat -c '%a %u' '/srv/my data' '/srv/my data/inner' /mnt/nonet-shared/all")
                         .lines())
                 .containsOnly("777 0");
-        assertThat(onClients(cluster, "ls /var/lib/nonet-volumes 2>/dev/null || true"))
-                .contains("own");
+        assertThat(onClients(cluster, "ls /var/lib/nonet-volumes 2>/dev/null || true")
+                        .strip())
+                .isEmpty();
     }
 
     @Test

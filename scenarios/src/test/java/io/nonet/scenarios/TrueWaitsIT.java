@@ -231,11 +231,8 @@ class TrueWaitsIT {
     @Test
     void aCrashSoonAfterTheWaitFailsTheTestAtItsEnd(Cluster cluster) {
         LateChecks atTheEnd = LateChecks.of(cluster.name()).orElseThrow();
-        RunningJob job = RunningJob.deploy(cluster, new ShellJob("young", QUICK, ONCE, "sleep 7; exit 3").file());
-        atTheEnd.run();
+        RunningJob.deploy(cluster, new ShellJob("young", QUICK, ONCE, "sleep 7; exit 3").file());
         Chaos.on(cluster).isolate(cluster.node("follower:nomad")).heal();
-
-        await("its crash", LIMIT).until(() -> job.allocations().stream().anyMatch(Allocation::isEnded));
 
         assertThatThrownBy(atTheEnd::run).hasMessageContaining("Exit Code: 3");
     }

@@ -15,7 +15,9 @@ public final class LeftFaults implements FaultHealer {
 
     @Override
     public void healAndVerify(Cluster cluster, List<String> ids) {
-        injections(cluster, ids).close();
+        Injections left = injections(cluster, ids);
+        left.heal();
+        left.awaitHealed();
     }
 
     private static Injections injections(Cluster cluster, List<String> ids) {

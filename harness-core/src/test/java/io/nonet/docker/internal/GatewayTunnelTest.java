@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.internal.Waiting;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -28,7 +29,7 @@ class GatewayTunnelTest {
     private static final int LIMIT_MILLIS = 20_000;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private ServerSocket target;
+    private volatile ServerSocket target;
     private Process script;
     private GatewayTunnel tunnel;
     private int port;
@@ -145,6 +146,23 @@ class GatewayTunnelTest {
                 .isInstanceOf(SocketException.class)
                 .hasMessageContaining("reset");
         awaitNoConnection();
+    }
+
+    @Test
+    void refusesCallersUntilItsTargetIsBack() throws IOException {
+        int targetPort = target.getLocalPort();
+        target.close();
+        Waiting.await("a refusal")
+                .atMost(Duration.ofMillis(LIMIT_MILLIS))
+                .untilAsserted(() -> assertThatThrownBy(() -> call().close()).isInstanceOf(ConnectException.class));
+        assertThat(tunnel.firstRefusal()).isPresent();
+
+        target = new ServerSocket(targetPort, 50, LOOPBACK);
+
+        Waiting.await("a connection")
+                .atMost(Duration.ofMillis(LIMIT_MILLIS))
+                .ignoreExceptionsInstanceOf(ConnectException.class)
+                .untilAsserted(() -> call().close());
     }
 
     @Test

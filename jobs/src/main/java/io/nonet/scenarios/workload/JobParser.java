@@ -8,6 +8,7 @@ import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
@@ -51,7 +52,7 @@ public final class JobParser {
     }
 
     private static Machine serverThatIsUp(Cluster cluster) {
-        List<NodeSpec> servers = cluster.topology().nomadServers();
+        List<NodeSpec> servers = AgentSystem.nomad(cluster).servers();
         return ClusterDirectory.of(cluster).activeFaults().isEmpty()
                 ? Machine.of(cluster, servers.get(0))
                 : servers.stream()

@@ -11,12 +11,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,14 +40,14 @@ class ServiceTrafficAssertTest {
     }
 
     @Test
-    void listsEachFailureWithItsAnswer() throws IOException {
+    void tellsTheOutageAndTheAnswer() throws IOException {
         ServiceTraffic traffic = after(1, answer(503));
 
         int requests = traffic.requests().size();
         assertThatThrownBy(() -> assertThat(traffic).hasNoFailures())
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith(
-                        "Expected all %d requests to succeed, but %d failed:".formatted(requests, requests))
+                .hasMessageStartingWith("Service web had an outage of at least")
+                .hasMessageContaining(requests + " of " + requests)
                 .hasMessageContaining("to 127.0.0.1:" + service.getPort() + ": 503 after ");
     }
 
@@ -69,12 +72,31 @@ class ServiceTrafficAssertTest {
     }
 
     @Test
-    void listsAtMostTenFailures() throws IOException {
+    void tellsEqualFailuresOnce() throws IOException {
         ServiceTraffic traffic = after(11, answer(500));
 
-        assertThatThrownBy(() -> assertThat(traffic).hasNoFailures())
-                .message()
-                .containsPattern("(\\n  - at [^\\n]*){10}\\n  …$");
+        assertThatThrownBy(() -> assertThat(traffic).hasNoFailures()).message().containsOnlyOnce(": 500 after");
+    }
+
+    @Test
+    void awaitsTheEndOfAnOutageAndMeasuresIt() throws IOException {
+        AtomicInteger count = new AtomicInteger();
+        // Each of the four clients pauses for 40 ms, so 40 requests take at least 360 ms.
+        try (ServiceTraffic traffic =
+                traffic(() -> answer(count.incrementAndGet() <= 40 && count.get() % 3 > 0 ? 500 : 200))) {
+            assertThatThrownBy(() -> assertThat(traffic).hasNoOutageLongerThan(Duration.ofMillis(300)))
+                    .isInstanceOf(AssertionError.class);
+            assertThat(traffic).hasNoOutageLongerThan(Duration.ofMinutes(1));
+            Assertions.assertThat(count).hasValueGreaterThan(40);
+        }
+    }
+
+    @Test
+    void anOutageWhoseEndWasNotSeenIsTooLong() throws IOException {
+        ServiceTraffic traffic = after(1, answer(500));
+
+        assertThatThrownBy(() -> assertThat(traffic).hasNoOutageLongerThan(Duration.ofHours(1)))
+                .hasMessageContaining("at least");
     }
 
     @Test
@@ -84,7 +106,7 @@ class ServiceTrafficAssertTest {
             await("a request", SOON).until(() -> service.getRequestCount() > 0);
             assertThatThrownBy(() -> assertThat(traffic).hasNoFailures())
                     .isInstanceOf(AssertionError.class)
-                    .hasMessageContaining(" failed:");
+                    .hasMessageContaining("timeout");
             answered.countDown();
         }
     }

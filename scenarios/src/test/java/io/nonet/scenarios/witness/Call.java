@@ -29,6 +29,8 @@ record Call(
         HEALTHY_ALLOCATIONS,
         COMPLETED_ALLOCATIONS,
         WITHOUT_OVERLAP,
+        /** Its number is 1 if a fault may hide when a task has ended. */
+        NEVER_OVERLAPPED,
         RUNNING_IDS,
         NO_FAILURES,
         GOOD_ANSWERS,

@@ -48,15 +48,13 @@ import java.util.function.Supplier;
 final class Play {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    /** Since the start of the test, which is the only one of its class. */
-    private static final Set<String> LEADERS = ConcurrentHashMap.newKeySet();
-
     private final Cluster cluster;
     private final Case played;
     private final String name = "w" + UUID.randomUUID().toString().substring(0, 8);
     private final String folder = HostVolume.SHARED + "/" + name;
     private final List<Call> calls = new CopyOnWriteArrayList<>();
     private final Set<String> touched = new HashSet<>();
+    private final Set<String> leaders = ConcurrentHashMap.newKeySet();
     private final RunningJob job;
     private Optional<Injection> fault = Optional.empty();
     private Optional<NodeSpec> victim = Optional.empty();
@@ -71,6 +69,9 @@ final class Play {
     private long faultSince;
     private long trafficSince;
     private boolean isSpoiled;
+
+    /** An agent that is down or frozen stamps the end of a task with the time at which it learns of it. */
+    private boolean hadBlindAgent;
 
     private Play(Cluster cluster, Case played) {
         this.cluster = cluster;
@@ -209,10 +210,16 @@ final class Play {
             assertions.add(() ->
                     call(Claim.GOOD_ANSWERS, good, () -> assertThat(clients).hasGoodAnswers(good)));
         });
+        if (step.number() % 2 == 0) {
+            int mayNotKnow = hadBlindAgent || fault.isPresent() ? 1 : 0;
+            assertions.add(() -> call(
+                    Claim.NEVER_OVERLAPPED, mayNotKnow, () -> assertThat(job).neverOverlapped()));
+        }
         Parallel.run(assertions);
     }
 
     private void act(Step step) {
+        hadBlindAgent |= step.deed() == Case.Deed.KILL_AGENT || step.deed() == Case.Deed.PAUSE_AGENT;
         Chaos chaos = Chaos.on(cluster);
         switch (step.deed()) {
             case ISOLATE -> {
@@ -328,7 +335,7 @@ final class Play {
                 .findFirst()
                 .orElseThrow()
                 .node();
-        LEADERS.add(leader.name());
+        leaders.add(leader.name());
         return leader;
     }
 
@@ -414,7 +421,7 @@ final class Play {
                         calm,
                         isSpoiled,
                         trafficSince,
-                        List.copyOf(LEADERS))));
+                        List.copyOf(leaders))));
         return failure.isEmpty();
     }
 

@@ -23,6 +23,9 @@ record Witness(Case.Type type, List<Life> lives, List<Call> calls) {
     private static final long EARLY = 12_000;
     private static final long MOMENT = 1000;
 
+    /** The times of a task's events and those of its own record differ by less. */
+    private static final long TO_STAMP = 300;
+
     /** How a call has lied; empty if it has not. */
     Optional<String> lie(Call call) {
         if (call.failure().isEmpty()) {
@@ -50,6 +53,7 @@ record Witness(Case.Type type, List<Life> lives, List<Call> calls) {
                         call,
                         time -> !overlaps(life ->
                                 life.surelyRuns(time) && !isLeaving(life, call, time) && !mayBeCanary(life, call)));
+            case NEVER_OVERLAPPED -> longestOverlap(call.from(), type == Case.Type.WITH_CANARY) < TO_STAMP;
             case RUNNING_IDS ->
                 call.words().stream()
                         .allMatch(id -> sometime(
@@ -67,7 +71,10 @@ record Witness(Case.Type type, List<Life> lives, List<Call> calls) {
                         || !now.touched().isEmpty();
             case AWAIT_LEADER ->
                 now.leaders().containsAll(call.words()) && call.words().size() == 2;
-            case NO_FAILURES -> answers("bad", now.trafficSince(), call.from()) == 0 && !isSickInstance(call);
+            case NO_FAILURES ->
+                answers("bad", now.trafficSince(), call.from()) == 0
+                        && !isSickInstance(call)
+                        && !endsDuringAnUpdate(call);
             case GOOD_ANSWERS -> answers("good", now.trafficSince(), call.until()) >= call.number();
             case NO_EARLY_END -> !any(life -> endsEarly(life, call));
         };
@@ -91,6 +98,12 @@ record Witness(Case.Type type, List<Life> lives, List<Call> calls) {
             case WITHOUT_OVERLAP ->
                 any(life -> isCurrent(life, now) && life.start() < call.from())
                         && !sometime(call, time -> overlaps(life -> life.mayRun(time)))
+                        && !now.release().startsWith("bad")
+                        && !mentionsRollback(call);
+            case NEVER_OVERLAPPED ->
+                call.number() == 0
+                        && any(life -> life.start() < call.from() - MOMENT)
+                        && longestOverlap(call.until(), false) < -TO_STAMP
                         && !now.release().startsWith("bad")
                         && !mentionsRollback(call);
             case NO_FAILURES -> now.touched().isEmpty() && now.calmSince() < now.trafficSince() && !now.isSpoiled();
@@ -193,6 +206,28 @@ record Witness(Case.Type type, List<Life> lives, List<Call> calls) {
     private boolean overlaps(Predicate<Life> runs) {
         List<String> instances = lives.stream().filter(runs).map(this::instance).toList();
         return Set.copyOf(instances).size() < instances.size();
+    }
+
+    /** The longest time for which two allocations of one instance have run at once. If none have, the shortest pause between two, below zero. */
+    private long longestOverlap(long until, boolean ofOneRelease) {
+        return lives.stream()
+                .flatMapToLong(one -> lives.stream()
+                        .filter(other -> !other.allocation().equals(one.allocation())
+                                && instance(other).equals(instance(one))
+                                && (!ofOneRelease || other.release().equals(one.release())))
+                        .mapToLong(other -> Math.min(until, Math.min(one.last(), other.last()))
+                                - Math.max(one.start(), other.start())))
+                .max()
+                .orElse(Long.MIN_VALUE);
+    }
+
+    /** Nothing has held the update up, and a process of an earlier release still runs. */
+    private boolean endsDuringAnUpdate(Call call) {
+        Situation now = call.situation();
+        return now.touched().isEmpty()
+                && !now.isSpoiled()
+                && now.calmSince() < call.from()
+                && any(life -> !isCurrent(life, now) && life.surelyRuns(call.until() + TO_STAMP));
     }
 
     /** A client that was away needs longer, since it must find its servers first. */

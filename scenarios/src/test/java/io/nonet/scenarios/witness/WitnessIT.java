@@ -2,71 +2,80 @@ package io.nonet.scenarios.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.LateChecks;
-import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.SmallTopology;
+import io.nonet.topology.NodeGroup;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the waits and assertions against what the jobs' processes have recorded. It plays the cases of the seeds from {@code
- * nonet.witness.seed} on, for {@code nonet.witness.seconds}, and shrinks the first case of each kind of lie.
+ * nonet.witness.seed} on, for {@code nonet.witness.seconds}, and shrinks the first case of each kind of lie. Each case is one test of a {@link Sequence} on one cluster, and is followed by tests that leave random {@link Litter}.
  */
 class WitnessIT {
-    @RegisterExtension
-    static final NonetExtension NONET = NonetExtension.builder()
-            .topology(Topology.builder()
-                    .versions(Versions.DEFAULT)
-                    .consulServers(1)
-                    .nomadServers(3)
-                    .nomadClients(3)
-                    .configuration(SmallTopology.QUICK_HEARTBEATS)
-                    .build())
+    private static final Topology TOPOLOGY = Topology.builder()
+            .versions(Versions.DEFAULT)
+            .acl(true)
+            .consulServers(1)
+            .nomadServers(3)
+            .group(NodeGroup.named("nomad-client")
+                    .count(3)
+                    .runs(Role.NOMAD_CLIENT)
+                    .hostVolume("data", "/srv/data"))
+            .configuration(SmallTopology.QUICK_HEARTBEATS)
             .build();
 
-    @Test
-    void noCallIsGreenOrRedAgainstTheWitness(Cluster cluster) {
-        // Tasks crash on purpose here. Each case has checks of its own, or none.
-        LateChecks.of(cluster.name()).orElseThrow().close();
-        Duration time = Duration.ofSeconds(Long.getLong("nonet.witness.seconds", 150));
-        long begin = cluster.timeline().nanos();
-        Map<String, Integer> tally = new TreeMap<>();
-        Map<String, String> reports = new LinkedHashMap<>();
+    private final Map<String, Integer> tally = new TreeMap<>();
+    private final Map<String, String> reports = new LinkedHashMap<>();
 
-        for (long seed = Long.getLong("nonet.witness.seed", 1);
-                cluster.timeline().since(begin).compareTo(time) < 0;
-                seed++) {
-            Case drawn = Case.draw(seed);
-            Witness witness = Play.of(cluster, drawn);
-            witness.calls()
-                    .forEach(call -> tally.merge(
-                            call.claim() + (call.failure().isEmpty() ? " green" : " red"), 1, Integer::sum));
-            Map<String, String> lies = lies(witness);
-            System.out.println(
-                    "seed " + seed + ", " + drawn + (lies.isEmpty() ? "" : "\n" + String.join("\n", lies.values())));
-            for (String kind : lies.keySet()) {
-                if (!reports.containsKey(kind)) {
-                    Case smallest = drawn.shrunk(
-                            smaller -> lies(Play.of(cluster, smaller)).containsKey(kind));
-                    reports.put(
-                            kind,
-                            "seed " + seed + ", shrunk to " + smallest + "\nIn the whole case: " + lies.get(kind));
-                    System.out.println(kind + ": shrunk to " + smallest);
+    @Test
+    void noCallLiesAndNoTestFindsWhatAnotherHasLeft(@TempDir Path folder) {
+        long end = System.nanoTime()
+                + Duration.ofSeconds(Long.getLong("nonet.witness.seconds", 150)).toNanos();
+        try (Sequence tests = new Sequence(folder, TOPOLOGY)) {
+            for (long seed = Long.getLong("nonet.witness.seed", 1); System.nanoTime() - end < 0; seed++) {
+                play(tests, seed);
+                Random random = new Random(new SplittableRandom(-seed).nextLong());
+                for (int left = 1 + random.nextInt(4); left > 0; left--) {
+                    tests.leave(Litter.draw(TOPOLOGY, random));
                 }
             }
-        }
+            System.out.println(tally);
 
-        System.out.println(tally);
+            assertThat(tests.findings()).isEmpty();
+        }
         assertThat(reports).isEmpty();
         assertThat(tally).containsKeys("WITHOUT_OVERLAP green", "RUNNING_IDS green");
+    }
+
+    private void play(Sequence tests, long seed) {
+        Function<Case, Witness> play =
+                one -> tests.test("seed " + seed + ", " + one, true, cluster -> Play.of(cluster, one));
+        Case drawn = Case.draw(seed);
+        Witness witness = play.apply(drawn);
+        witness.calls()
+                .forEach(call ->
+                        tally.merge(call.claim() + (call.failure().isEmpty() ? " green" : " red"), 1, Integer::sum));
+        lies(witness).forEach((kind, lie) -> {
+            System.out.println(lie);
+            if (!reports.containsKey(kind)) {
+                Case smallest =
+                        drawn.shrunk(smaller -> lies(play.apply(smaller)).containsKey(kind));
+                reports.put(kind, "seed " + seed + ", shrunk to " + smallest + "\nIn the whole case: " + lie);
+                System.out.println(kind + ": shrunk to " + smallest);
+            }
+        });
     }
 
     /** The first of each kind, with the record. Times are milliseconds since the first call. */
