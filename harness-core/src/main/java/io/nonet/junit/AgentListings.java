@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What the agents' APIs list beyond jobs and Consul's store: their settings, keys and registrations, and Nomad's ACLs. A reset compares them
+ * What the agents' APIs list beyond jobs and Consul's store: their settings and registrations, and Nomad's ACLs and keys. A reset compares them
  * with those of the launch. The texts have secrets, so differences are named only by their paths.
  */
 record AgentListings(Map<Question, JsonNode> answers) {
@@ -40,7 +40,6 @@ record AgentListings(Map<Question, JsonNode> answers) {
             "Output",
             "CreateIndex",
             "ModifyIndex",
-            "Messages",
             "ExpirationTTL");
 
     private static final String AUTOPILOT = "/v1/operator/autopilot/configuration";
@@ -97,18 +96,17 @@ record AgentListings(Map<Question, JsonNode> answers) {
 
     private static List<String> paths(Topology topology, Agent agent, NodeSpec node) {
         List<String> paths = new ArrayList<>(List.of("/v1/agent/self"));
-        boolean asksForAll = node.equals(topology.nodes(agent.servers()).getFirst());
+
         if (agent == Agent.CONSUL) {
             paths.addAll(List.of("/v1/agent/services", "/v1/agent/checks", "/v1/event/list"));
             paths.addAll(topology.acl() ? List.of("/v1/acl/token/self") : List.of());
-            paths.addAll(asksForAll ? List.of("/v1/operator/keyring?local-only=true") : List.of());
+
             return paths;
         }
         paths.addAll(node.is(Role.NOMAD_CLIENT) ? List.of("/v1/client/metadata") : List.of());
-        if (asksForAll) {
+        if (node.equals(topology.nomadServers().getFirst())) {
             paths.addAll(List.of(
                     AUTOPILOT,
-                    "/v1/agent/keyring/list",
                     "/v1/operator/keyring/keys",
                     "/v1/namespaces",
                     "/v1/services?namespace=*",

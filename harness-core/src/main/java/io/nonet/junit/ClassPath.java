@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Topology;
 import io.nonet.topology.pki.SecretsIssuer;
 import java.net.URL;
@@ -47,6 +48,9 @@ final class ClassPath {
     private static boolean isChecked;
     private static @Nullable EnvironmentUnusableException problem;
 
+    /** Java takes half a second to verify the signed jars, so their check runs beside the first calls to the engine. */
+    private static volatile Supplier<?> keys = () -> true;
+
     private ClassPath() {}
 
     /** @param remedy how a POM chooses the version */
@@ -66,9 +70,9 @@ final class ClassPath {
         if (!isChecked) {
             isChecked = true;
             ClassLoader loader = ClassPath.class.getClassLoader();
+            keys = Parallel.begin(() -> requireOneBouncyCastle(loader));
             try {
                 requireVersions(loader);
-                requireOneBouncyCastle(loader);
 
             } catch (EnvironmentUnusableException e) {
                 problem = e;
@@ -82,9 +86,9 @@ final class ClassPath {
     }
 
     /** Its three artifacts call each other, and a launch would use them only after it has created machines. */
-    private static void requireOneBouncyCastle(ClassLoader loader) {
+    private static SecretsIssuer requireOneBouncyCastle(ClassLoader loader) {
         try {
-            var _ = new SecretsIssuer(Topology.nineNodes(), Duration.ofHours(1), Clock.systemUTC());
+            return new SecretsIssuer(Topology.nineNodes(), Duration.ofHours(1), Clock.systemUTC());
         } catch (LinkageError e) {
             throw new EnvironmentUnusableException(
                     "Nonet needs parts of Bouncy Castle that fit each other, but the tests have "
@@ -92,6 +96,11 @@ final class ClassPath {
                             + jarOf(loader, "org.bouncycastle.asn1.ASN1Object") + ".",
                     "In your build, declare bcpkix-jdk18on and bcprov-jdk18on in one version.");
         }
+    }
+
+    /** @throws EnvironmentUnusableException if the libraries that make a cluster's keys do not fit each other */
+    static void awaitCheckOfKeys() {
+        var _ = keys.get();
     }
 
     /** Connects or launches, which uses the other libraries. Throws a sentence in place of a linkage error. */

@@ -141,9 +141,10 @@ final class ClusterPool implements AutoCloseable {
             }
             new Story(run.timeline()).warn(cluster.turns.deadlock(run.name()) + " So it gets a cluster of its own.");
         }
-        String fresh = launch(request, run);
+        Cluster launched = launch(request, run);
+        ClusterReset.deleteReadinessKey(launched);
+        String fresh = launched.name();
         run.use(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
-        ClusterReset.deleteReadinessKey(run.cluster());
     }
 
     private Optional<BigDecimal> cost(String cluster) {
@@ -239,8 +240,9 @@ final class ClusterPool implements AutoCloseable {
         return launcher;
     }
 
-    /** Launches a cluster with a unique name, which it returns, and records the launch in the test's run. */
-    private String launch(ClusterRequest request, TestRun run) {
+    /** Launches a cluster with a unique name, and records the launch in the test's run. */
+    private Cluster launch(ClusterRequest request, TestRun run) {
+        ClassPath.awaitCheckOfKeys();
         String cluster = "nonet-test-" + UUID.randomUUID().toString().substring(0, 8);
         ClusterLauncher connected = launcher();
         launches.readLock().lock();
@@ -252,9 +254,8 @@ final class ClusterPool implements AutoCloseable {
                     "Launching cluster {}: {}",
                     cluster,
                     request.topology().nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
-            ClassPath.explaining(() -> connected.launch(
+            return ClassPath.explaining(() -> connected.launch(
                     request.topology().withName(cluster), run.folder().runId(), run.timeline(), run));
-            return cluster;
         } catch (RuntimeException | Error e) {
             if (run.keep()) {
                 keepRunning(cluster);
@@ -439,13 +440,13 @@ final class ClusterPool implements AutoCloseable {
             lastOperations = Optional.empty();
             long start = run.timeline().nanos();
             try {
-                String launched = launch(request, run);
-                Cluster cluster = launcher().attach(launched, run.timeline());
-                ClusterReset.deleteReadinessKey(cluster);
-                atLaunch = Optional.of(LaunchState.of(cluster));
+                Cluster launched = launch(request, run);
+                // Closing the launch's own object would remove the cluster, so the test gets another.
+                Supplier<Cluster> attached = Parallel.begin(() -> launcher().attach(launched.name(), run.timeline()));
+                atLaunch = Optional.of(LaunchState.of(launched));
                 launchTime = run.timeline().since(start);
-                name = launched;
-                return cluster;
+                name = launched.name();
+                return attached.get();
             } catch (EnvironmentUnusableException | NotReadyException e) {
                 launchFailure = e;
                 throw e;

@@ -26,7 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -104,18 +106,17 @@ final class ClusterReset {
         try {
             Parallel.forEach(cluster.topology().nodes(), this::startServices);
             beforeRemoval.run();
-            if (!removeLeftovers()) {
-                Waiting.await("clean state of cluster " + cluster.name())
-                        .pollInterval(POLL)
-                        .atMost(Readiness.of(cluster).withSlack(LIMIT))
-                        .until(this::removeLeftovers);
-            }
+            awaitRemoval();
+            Supplier<?> forgotten = Parallel.begin(() -> {
+                RefusedCalls.forget(cluster);
+                return true;
+            });
             List<String> changed =
                     launch.map(state -> state.restoreData(cluster)).orElse(List.of());
+            var _ = forgotten.get();
             if (!changed.isEmpty()) {
                 return changed;
             }
-            RefusedCalls.forget(cluster);
             Duration left = LIMIT.minus(cluster.timeline().since(start));
             try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                 // After the restore of Consul's store, which has the setting that this changes.
@@ -198,6 +199,21 @@ final class ClusterReset {
                 .toList();
     }
 
+    /** It asks the agents for their timers only if the usual ones were not enough. */
+    private void awaitRemoval() {
+        ConditionFactory wait =
+                Waiting.await("clean state of cluster " + cluster.name()).pollInterval(POLL);
+        try {
+            wait.atMost(LIMIT).until(this::removeLeftovers);
+        } catch (ConditionTimeoutException e) {
+            Duration slack = Readiness.of(cluster).withSlack(Duration.ZERO);
+            if (slack.isZero()) {
+                throw e;
+            }
+            wait.atMost(slack).until(this::removeLeftovers);
+        }
+    }
+
     /** Removes everything that tests left behind. Returns whether there was nothing left. */
     private boolean removeLeftovers() {
         List<String> found = new ArrayList<>();
@@ -207,10 +223,12 @@ final class ClusterReset {
             Collections.reverse(systems);
             Map<String, Set<String>> own =
                     launch.map(state -> state.listings().registrations()).orElse(Map.of());
-            Parallel.map(systems, system -> system.removeLeftovers(own)).forEach(found::addAll);
+            List<Supplier<List<String>>> removals = new ArrayList<>();
+            systems.forEach(system -> removals.add(() -> system.removeLeftovers(own)));
             if (killsTasks) {
-                found.addAll(TaskKill.run(cluster));
+                removals.add(() -> TaskKill.run(cluster));
             }
+            Parallel.map(removals, Supplier::get).forEach(found::addAll);
             found.addAll(startingEngines());
             if (found.isEmpty() && cluster.topology().vault()) {
                 cluster.vault().reset();

@@ -1,12 +1,15 @@
 package io.nonet.junit;
 
+import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.NodeReset;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.VolumeReset;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** A cluster as it was after its launch, before any test. The {@link ClusterReset} of a shared cluster leads back to it. */
@@ -16,9 +19,18 @@ record LaunchState(
         Optional<ConsulSnapshot> consul,
         NodeReset nodes,
         VolumeReset volumes) {
+    /** A busy host may cause an election at any time, so it tries again. */
     static LaunchState of(Cluster cluster) {
+        return Waiting.await("the state of the new cluster " + cluster.name())
+                .atMost(ClusterReset.LIMIT)
+                .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
+                .until(() -> read(cluster), _ -> true);
+    }
+
+    private static LaunchState read(Cluster cluster) {
         Supplier<NodeReset> nodes = Parallel.begin(() -> NodeReset.ofNew(cluster));
         Supplier<VolumeReset> volumes = Parallel.begin(() -> VolumeReset.ofNew(cluster));
+        ClusterReset.deleteReadinessKey(cluster);
         Supplier<Optional<ConsulSnapshot>> consul = Parallel.begin(
                 () -> cluster.topology().hasConsul() ? Optional.of(ConsulSnapshot.of(cluster)) : Optional.empty());
         return new LaunchState(cluster.topology(), AgentListings.of(cluster), consul.get(), nodes.get(), volumes.get());
@@ -28,13 +40,15 @@ record LaunchState(
      * Restores Consul's store and the machines' files, once no job is left. Returns the settings in files that still differ.
      */
     List<String> restoreData(Cluster cluster) {
-        if (!cluster.topology().equals(topology)) {
+        if (!cluster.topology().nodes().equals(topology.nodes())) {
             // Another process has changed them, such as a command that the test has run.
-            return List.of("its nodes or their versions");
+            return List.of("its nodes");
         }
-        consul.ifPresent(snapshot -> snapshot.restore(cluster));
-        List<String> changed = nodes.run(cluster);
-        volumes.run(cluster);
+        List<String> changed = new CopyOnWriteArrayList<>();
+        Parallel.run(List.of(() -> consul.ifPresent(snapshot -> snapshot.restore(cluster)), () -> {
+            changed.addAll(nodes.run(cluster));
+            volumes.run(cluster);
+        }));
         return changed;
     }
 }

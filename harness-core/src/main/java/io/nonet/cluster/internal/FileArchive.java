@@ -83,7 +83,7 @@ public final class FileArchive {
     }
 
     /**
-     * Packs files that belong to one user.
+     * Packs files that belong to one user. A path that ends with a slash is a folder, and gets the oldest time.
      *
      * @param owner the user id, which is also the group id
      */
@@ -97,6 +97,9 @@ public final class FileArchive {
                 entry.setMode(file.mode());
                 entry.setSize(content.length);
                 entry.setIds(owner, owner);
+                if (entry.isDirectory()) {
+                    entry.setModTime(0);
+                }
                 tar.putNextEntry(entry);
                 tar.write(content);
                 tar.closeEntry();

@@ -21,10 +21,10 @@ public final class NodeReset {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** Prints the checksum and the name of each file that configures a service. */
+    /** Prints the checksum and the name of each file that configures a service. The API would have to ask for the gossip keys by gossip. */
     private static final String SETTINGS = """
         cksum /etc/consul.d/* /etc/nomad.d/* /etc/nonet/machine.env /etc/nonet/tls/* /etc/nonet/dockerd-proxy /etc/docker/daemon.json \\
-            /etc/hosts /root/.docker/* 2>/dev/null
+            /etc/hosts /root/.docker/* /var/lib/consul/serf/local.keyring /var/lib/nomad/server/serf.keyring 2>/dev/null
         """;
 
     /** Nomad's plugins and the node's Docker engine make their own entries whenever they need them. */

@@ -66,6 +66,9 @@ public final class DockerProvisioner implements Provisioner {
     private final Map<String, String> extraLabels;
     private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
     private final Set<String> preparedVaults = ConcurrentHashMap.newKeySet();
+    /** Not that of the client, whose first call takes half a second. */
+    private final Object connectionLock = new Object();
+
     private @Nullable EngineConnection connection;
     private @Nullable DockerClient client;
 
@@ -135,6 +138,8 @@ public final class DockerProvisioner implements Provisioner {
     @Override
     public void prepare(Topology topology, Consumer<String> progress) {
         VersionCheck.requireUsable(topology);
+        // Beside the script. The first call that needs the engine tries again, and tells why it fails.
+        var _ = Parallel.begin(() -> docker().infoCmd().exec());
         for (Versions versions : topology.allVersions()) {
             if (!preparedImages.contains(versions)) {
                 MachineImage.build(dockerVariables(), versions, progress);
@@ -530,10 +535,12 @@ public final class DockerProvisioner implements Provisioner {
         return client;
     }
 
-    private synchronized EngineConnection connection() {
-        if (connection == null) {
-            connection = EngineConnection.find();
+    private EngineConnection connection() {
+        synchronized (connectionLock) {
+            if (connection == null) {
+                connection = EngineConnection.find();
+            }
+            return connection;
         }
-        return connection;
     }
 }

@@ -39,6 +39,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -69,6 +70,9 @@ record MachineContainer(
 
     /** Follows the container's name in that of the volume of its own engine. */
     static final String ENGINE_VOLUME = "-docker";
+
+    /** Comes last, for its time: runit waits for a second before it reads this folder if that has just changed. */
+    private static final MachineFile SERVICES = new MachineFile("/etc/service/", "", 0755);
 
     private static final Set<String> NEWEST = Set.of("PERFMON", "BPF", "CHECKPOINT_RESTORE");
 
@@ -224,7 +228,8 @@ record MachineContainer(
     private static byte[] line(List<MachineFile> files) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream zip = new GZIPOutputStream(bytes)) {
-            FileArchive.of(files).transferTo(zip);
+            FileArchive.of(Stream.concat(files.stream(), Stream.of(SERVICES)).toList())
+                    .transferTo(zip);
         }
         return (Base64.getEncoder().encodeToString(bytes.toByteArray()) + "\n").getBytes(US_ASCII);
     }

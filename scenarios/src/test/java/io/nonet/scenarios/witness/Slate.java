@@ -1,5 +1,8 @@
 package io.nonet.scenarios.witness;
 
+import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
+import static io.nonet.scenarios.workload.Polling.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.chaos.Chaos;
 import io.nonet.client.ApiAnswer;
@@ -70,8 +73,13 @@ record Slate(Map<String, String> parts) {
 
     private static void list(HttpApi api, String whose, String paths, Map<String, String> parts) {
         for (String path : paths.split("\\s+", -1)) {
-            ApiAnswer answer =
-                    api.get("/v1/" + path).accepting(400, 401, 403, 404, 500).send();
+            // The agents ask each other for their keys by gossip, which may miss one.
+            ApiAnswer answer = await("an answer to " + path, READY_AGAIN)
+                    .until(
+                            () -> api.get("/v1/" + path)
+                                    .accepting(400, 401, 403, 404, 500)
+                                    .send(),
+                            one -> one.status() != 500 || !path.contains("keyring"));
             parts.put(
                     whose + ": " + path,
                     answer.status() == 200 && !answer.text().strip().equals("null")

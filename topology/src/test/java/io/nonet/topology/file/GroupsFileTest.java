@@ -17,6 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupsFileTest {
     private static final String SERVERS = "groups:\n  core: {count: 3, runs: [consul-server, nomad-server]}\n";
@@ -78,6 +79,9 @@ class GroupsFileTest {
             {layout: single}                                                       | 1 | 1 | 1 | 1
             {consul: false}                                                        | 6 | 0 | 3 | 3
             {consul: false, layout: three}                                         | 3 | 0 | 3 | 3
+            {nomad: false}                                                         | 3 | 3 | 0 | 0
+            {nomad: false, layout: single}                                         | 1 | 1 | 0 | 0
+            {nomad: false, groups: {a: {count: 5, runs: [consul-server]}}}         | 5 | 5 | 0 | 0
             {nomad-clients: 2, layout: three}                                      | 5 | 3 | 3 | 5
             {nomad-clients: 2, layout: nine}                                       | 8 | 3 | 3 | 2
             {groups: {a: {runs: nomad-client}}, layout: single}                    | 2 | 1 | 1 | 2
@@ -170,5 +174,27 @@ class GroupsFileTest {
     /** The message begins with the file, the line and the column. */
     private static int lineOf(TopologyFileException refusal) {
         return Integer.parseInt(String.valueOf(refusal.getMessage()).split(":", -1)[1]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{nomad: false, nomad-clients: 2}",
+                "{nomad: false, consul: false}",
+                "{nomad: false, vault: true}",
+                "{groups: {a: {runs: [consul-server]}}}"
+            })
+    void refusesWhatContradictsConsulAloneOrDoesNotAskForIt(String yaml) {
+        assertThatThrownBy(() -> parse(yaml))
+                .isInstanceOf(TopologyFileException.class)
+                .hasMessageContaining("Nomad");
+    }
+
+    @Test
+    void writesConsulAloneAsItReadsIt() {
+        Topology alone = parse("{nomad: false, layout: three, acl: true}");
+
+        assertThat(parse(TopologyFile.write(alone))).isEqualTo(alone);
+        assertThat(alone.agents()).containsExactly(Agent.CONSUL);
     }
 }
