@@ -141,8 +141,9 @@ final class Exposures {
     /** When one of the exposed servers first closed its port. */
     synchronized Optional<Instant> firstRefusal() {
         return exposed.values().stream()
-                .flatMap(exposure -> exposure.gateway().firstRefusal().get().stream())
-                .min(Comparator.naturalOrder());
+                .flatMap(exposure -> exposure.gateway().sinceFirstRefusal().get().stream())
+                .max(Comparator.naturalOrder())
+                .map(cluster.timeline().instant()::minus);
     }
 
     private static boolean isExposedNode(String node) {

@@ -80,8 +80,38 @@ final class ConsulSnapshot {
                 .pollInterval(Duration.ofMillis(10))
                 .atMost(LIMIT)
                 .ignoreExceptionsInstanceOf(ClientException.class)
-                .until(() -> !Parallel.map(cluster.topology().nodes(), node -> updateChecks(cluster.consul(node)))
-                        .contains(true));
+                .until(() -> {
+                    completeNodes(cluster);
+                    return !Parallel.map(cluster.topology().nodes(), node -> updateChecks(cluster.consul(node)))
+                            .contains(true);
+                });
+    }
+
+    /** The leader registers a node at once, and its agent adds its addresses and metadata up to 3 s later. No launch waits for that. */
+    private static void completeNodes(Cluster cluster) {
+        for (JsonNode listed :
+                cluster.consul().api().get("/v1/catalog/nodes").send().listOf(JsonNode.class)) {
+            cluster.topology().nodes().stream()
+                    .filter(node -> node.name().equals(listed.path("Node").asText())
+                            && listed.path("TaggedAddresses").isEmpty())
+                    .map(node -> cluster.consul(node).api())
+                    .forEach(agent -> {
+                        JsonNode self = agent.get("/v1/agent/self").send().json();
+                        agent.put("/v1/catalog/register")
+                                .json(Map.of(
+                                        "ID",
+                                        listed.path("ID"),
+                                        "Node",
+                                        listed.path("Node"),
+                                        "Address",
+                                        listed.path("Address"),
+                                        "TaggedAddresses",
+                                        self.at("/DebugConfig/TaggedAddresses"),
+                                        "NodeMeta",
+                                        self.path("Meta")))
+                                .send();
+                    });
+        }
     }
 
     /** An agent tells the catalog only of a change, and compares all its checks only every 1 to 2 min. Returns whether any differed. */

@@ -51,11 +51,10 @@ import org.junit.jupiter.api.extension.TestWatcher;
  *       class (of JUnit's launcher session; with Surefire and Failsafe 3.5.4 and later that is all classes of a fork), or when the
  *       process is stopped. It is removed earlier if a test needs a cluster of another topology, or a fresh one, and no class in
  *       progress uses this one. So run classes of the same topology one after the other.
- *   <li><b>Clean state:</b> before each test the cluster is reset. Only its own jobs, allocations, variables, keys, sessions, services
- *       and checks are left; all services run, all Nomad clients are eligible, and the cluster is ready. If the reset fails, the
- *       cluster is replaced with a new one, which is logged and recorded.
- *   <li><b>Set-up for a class:</b> if a {@code @BeforeAll} method takes one of these parameters, the cluster is reset before that, and
- *       not between the tests of the class. The same holds for a constructor that runs once for the class.
+ *   <li><b>Clean state:</b> each test finds the cluster as it was after its launch. What cannot be undone quickly, such as an upgrade, gets
+ *       the next test a new cluster, which is logged and recorded.
+ *   <li><b>Set-up for a class:</b> if a {@code @BeforeAll} method takes one of these parameters, the cluster is reset before that. Between the
+ *       tests of the class only their faults and configuration files are undone. The same holds for a constructor that runs once for the class.
  *   <li><b>Records:</b> each test has a run folder with its {@code run.json}. Unless the test passes, the nodes' logs and state and the
  *       tasks' output are saved there, too, with {@code report.html}, and the log and the exception say what the cluster was doing.
  *       The launch of a shared cluster is recorded with the first test that used it.

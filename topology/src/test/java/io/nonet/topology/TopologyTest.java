@@ -94,7 +94,7 @@ class TopologyTest {
 
     @Test
     void rejectsNodesWithoutAServer() {
-        List<NodeSpec> nodes = List.of(new NodeSpec("a", Role.CONSUL_SERVER));
+        List<NodeSpec> nodes = List.of(new NodeSpec("a", Role.CONSUL_SERVER), new NodeSpec("b", Role.NOMAD_CLIENT));
 
         assertThatThrownBy(() -> withNodes(nodes))
                 .isInstanceOf(TopologyException.class)

@@ -20,15 +20,17 @@ import java.util.stream.Collectors;
  * believes.
  *
  * @param lines of {@code live-tasks.pl}
- * @param time just after it was read
+ *
  */
-public record LiveTasks(String node, Set<String> lines, Instant time) {
+public record LiveTasks(String node, Set<String> lines) {
     /** The script knows how these start their tasks. */
     public static final Set<String> DRIVERS = Set.of("docker", "exec", "java", "raw_exec");
 
     private static final List<String> COMMAND = List.of("perl", "-e", Resources.text(LiveTasks.class, "live-tasks.pl"));
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Map<Cluster, List<LiveTasks>> AT_POWER_CUTS = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<Cluster, List<PowerCut>> AT_POWER_CUTS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private record PowerCut(Instant time, LiveTasks ended) {}
 
     public LiveTasks {
         lines = Set.copyOf(lines);
@@ -51,7 +53,7 @@ public record LiveTasks(String node, Set<String> lines, Instant time) {
     }
 
     private static LiveTasks read(Machine machine, String output) {
-        return new LiveTasks(machine.node().name(), output.lines().collect(Collectors.toSet()), Instant.now());
+        return new LiveTasks(machine.node().name(), output.lines().collect(Collectors.toSet()));
     }
 
     /** Cuts a machine's power, and keeps which tasks that has ended. Nomad never learns whether they had done their work. */
@@ -59,13 +61,22 @@ public record LiveTasks(String node, Set<String> lines, Instant time) {
         machine.cutPower(COMMAND)
                 .ifPresent(output -> AT_POWER_CUTS
                         .computeIfAbsent(cluster, any -> new CopyOnWriteArrayList<>())
-                        .add(read(machine, output)));
+                        .add(new PowerCut(cluster.timeline().instant(), read(machine, output))));
     }
 
     /** What ran on a node at each power cut by this process, oldest first. */
     public static List<LiveTasks> atPowerCuts(Cluster cluster, String node) {
         return AT_POWER_CUTS.getOrDefault(cluster, List.of()).stream()
+                .map(PowerCut::ended)
                 .filter(cut -> cut.node.equals(node))
+                .toList();
+    }
+
+    /** The times at which a power cut by this process has ended a process of an allocation, oldest first. */
+    public static List<Instant> powerCutsOf(Cluster cluster, String allocation) {
+        return AT_POWER_CUTS.getOrDefault(cluster, List.of()).stream()
+                .filter(cut -> cut.ended().runsAnyOf(allocation))
+                .map(PowerCut::time)
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package io.nonet.cluster.internal;
 import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.net.Socket;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -43,9 +43,9 @@ public interface Gateways {
     /**
      * An open gateway, with its address on the cluster's network. It refuses connections while its target does.
      *
-     * @param firstRefusal when it first found the target's port closed
+     * @param sinceFirstRefusal how long ago it first found the target's port closed
      */
-    record Gateway(String address, BooleanSupplier isOpen, Supplier<Optional<Instant>> firstRefusal) {}
+    record Gateway(String address, BooleanSupplier isOpen, Supplier<Optional<Duration>> sinceFirstRefusal) {}
 
     /**
      * Opens a gateway, and returns once the nodes can connect to it, also offline. So can nodes that come later.

@@ -83,7 +83,7 @@ record GatewayContainers(DockerClient docker, Topology topology) {
             tunnel.listen(machines(resources).get(0).hostSpeed().stretch(LIMIT));
             admit();
             isOpen = true;
-            return new Gateway(address, tunnel::isOpen, tunnel::firstRefusal);
+            return new Gateway(address, tunnel::isOpen, tunnel::sinceFirstRefusal);
         } catch (IOException | DockerException e) {
             throw failed(name, (e.getMessage() + " " + String.join("", errors)).strip(), e);
         } finally {

@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -103,8 +102,8 @@ final class GatewayTunnel implements AutoCloseable {
         return !isClosed;
     }
 
-    Optional<Instant> firstRefusal() {
-        return watch.firstRefusal();
+    Optional<Duration> sinceFirstRefusal() {
+        return watch.sinceFirstRefusal();
     }
 
     int connections() {

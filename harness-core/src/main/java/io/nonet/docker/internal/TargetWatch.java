@@ -2,7 +2,7 @@ package io.nonet.docker.internal;
 
 import io.nonet.cluster.internal.Gateways;
 import java.io.IOException;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,7 +26,10 @@ final class TargetWatch implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
     private final AtomicBoolean hadFailedCall = new AtomicBoolean();
     private final AtomicBoolean hadSilentCall = new AtomicBoolean();
-    private volatile Optional<Instant> firstRefusal = Optional.empty();
+
+    /** By {@link System#nanoTime}. */
+    private volatile Optional<Long> firstRefusal = Optional.empty();
+
     private boolean accepted = true;
 
     interface Listener {
@@ -51,8 +54,8 @@ final class TargetWatch implements AutoCloseable {
         hadSilentCall.set(true);
     }
 
-    Optional<Instant> firstRefusal() {
-        return firstRefusal;
+    Optional<Duration> sinceFirstRefusal() {
+        return firstRefusal.map(then -> Duration.ofNanos(System.nanoTime() - then));
     }
 
     /** Connects only in doubt, since the target may count its connections. */
@@ -62,7 +65,7 @@ final class TargetWatch implements AutoCloseable {
                     hadFailedCall.getAndSet(false) || !accepted || target.mayBeClosed(hadSilentCall.getAndSet(false));
             if (isInDoubt && target.accepts() != accepted) {
                 accepted = !accepted;
-                firstRefusal = firstRefusal.or(() -> Optional.of(Instant.now()));
+                firstRefusal = firstRefusal.or(() -> Optional.of(System.nanoTime()));
                 LOG.info(
                         "The exposed service {} {}",
                         name,

@@ -155,7 +155,7 @@ class GatewayTunnelTest {
         Waiting.await("a refusal")
                 .atMost(Duration.ofMillis(LIMIT_MILLIS))
                 .untilAsserted(() -> assertThatThrownBy(() -> call().close()).isInstanceOf(ConnectException.class));
-        assertThat(tunnel.firstRefusal()).isPresent();
+        assertThat(tunnel.sinceFirstRefusal()).isPresent();
 
         target = new ServerSocket(targetPort, 50, LOOPBACK);
 

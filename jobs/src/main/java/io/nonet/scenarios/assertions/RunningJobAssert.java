@@ -243,7 +243,10 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                         < version.model().groups().stream()
                                 .mapToInt(GroupBlock::count)
                                 .sum();
-        if (goesOn || (mayHaveMore && !version.isGone() && !version().isDead())) {
+        if (goesOn
+                || (mayHaveMore
+                        && version.history().evaluations().stream()
+                                .anyMatch(one -> one.status().matches("pending|blocked")))) {
             failWithMessage(
                     "Expected job %s to be done with %d completed allocations, but it has more work; call awaitCompletion() first:%n%s",
                     actual.id(), count, listed(all, RunningJobAssert::describe));

@@ -1,5 +1,8 @@
 package io.nonet.scenarios.witness;
 
+import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
+import static io.nonet.scenarios.workload.Polling.await;
+
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.ReusableCluster;
@@ -40,6 +43,16 @@ final class Sequence implements AutoCloseable {
             tally.merge(isNew ? "launches" : "resets", 1, Integer::sum);
             if (isNew && mustBeTheSame) {
                 find("after " + last + ", the cluster was replaced");
+            }
+            if (isNew) {
+                await("the first sync of each agent", READY_AGAIN)
+                        .until(() -> cluster.consul()
+                                .api()
+                                .get("/v1/catalog/nodes")
+                                .send()
+                                .json()
+                                .valueStream()
+                                .noneMatch(node -> node.path("TaggedAddresses").isEmpty()));
             }
             Slate slate = Slate.of(cluster);
             slate.differencesFrom(asNew.computeIfAbsent(cluster.name(), _ -> slate))

@@ -195,7 +195,7 @@ class TopologyFileTest {
     @Test
     void listsTheKnownKeysForAnUnknownOneAndSuggestsOne() {
         String known = "expected one of the keys name, datacenter, region, subnet, raft-multiplier, versions,"
-                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, allow, connect, vault, client-disks, like, like-vars, defaults, jobs, exclude";
+                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, nomad, acl, plain-api, offline, allow, connect, vault, client-disks, like, like-vars, defaults, jobs, exclude";
 
         assertRefused(
                 "name: x\nconsul-sever: 3",

@@ -55,10 +55,7 @@ public final class Overlaps {
                 .collect(Collectors.toSet());
         List<Life> lives = allocations.stream()
                 .flatMap(allocation -> {
-                    List<Instant> cuts = LiveTasks.atPowerCuts(cluster, allocation.nodeName()).stream()
-                            .filter(cut -> cut.runsAnyOf(allocation.id()))
-                            .map(LiveTasks::time)
-                            .toList();
+                    List<Instant> cuts = LiveTasks.powerCutsOf(cluster, allocation.id());
                     return allocation.taskStates().entrySet().stream()
                             .filter(task -> version.isMain(allocation, task.getKey()))
                             .flatMap(task ->
