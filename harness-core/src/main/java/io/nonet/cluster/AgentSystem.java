@@ -79,7 +79,7 @@ public class AgentSystem {
         return of(cluster, Agent.NOMAD);
     }
 
-    /** @throws EnvironmentUnusableException if the cluster leaves this agent out */
+    /** Throws an {@link EnvironmentUnusableException} if the cluster leaves this agent out. */
     public static AgentSystem of(Cluster cluster, Agent agent) {
         ClusterParts.of(cluster).require(agent);
         return new AgentSystem(cluster, agent);

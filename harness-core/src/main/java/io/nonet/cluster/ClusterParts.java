@@ -127,7 +127,7 @@ public final class ClusterParts {
                         "Launch one with --vault, or with vault: true in its topology file."));
     }
 
-    /** @throws EnvironmentUnusableException if the cluster leaves this agent out */
+    /** Throws an {@link EnvironmentUnusableException} if the cluster leaves this agent out. */
     public void require(Agent agent) {
         if (!topology.agents().contains(agent)) {
             throw new EnvironmentUnusableException(

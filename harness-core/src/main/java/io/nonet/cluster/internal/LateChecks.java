@@ -26,7 +26,7 @@ public final class LateChecks implements AutoCloseable {
 
     /** Fails by throwing. */
     public interface Check {
-        /** @param isLast whether no later look is possible, so that it must wait until it knows */
+        /** Looks once. If that is the last look, it waits until it knows. */
         void run(boolean isLast);
     }
 

@@ -4,6 +4,7 @@ import static io.nonet.scenarios.workload.Polling.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
+import io.nonet.client.internal.OkHttpClients;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
@@ -59,6 +60,8 @@ final class ClientRestart {
         List<NodeSpec> clients = cluster.topology().nomadClients();
         Map<NodeSpec, List<String>> found = Parallel.byItem(clients, client -> foundServices(cluster, client));
         Parallel.forEach(clients, client -> configure(cluster, Machine.of(cluster, client), registry, files));
+        // A write on a connection to the former agent would fail, and not be repeated.
+        OkHttpClients.closeIdleConnections();
         await("clients with the new settings", TIMEOUT)
                 .until(() -> clients.stream()
                         .allMatch(client -> hasSettings(cluster, settingsId, client)

@@ -527,7 +527,7 @@ public final class RunningJob {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** @throws IllegalArgumentException if the node is no Nomad client, so that nothing could run there */
+    /** Those of {@link #running} on one client. Throws an {@link IllegalArgumentException} for another node, where nothing could run. */
     public List<Allocation> runningOn(NodeSpec client) {
         if (!client.is(Role.NOMAD_CLIENT)) {
             throw new IllegalArgumentException(client.name() + " is no Nomad client, so it never runs job " + id());

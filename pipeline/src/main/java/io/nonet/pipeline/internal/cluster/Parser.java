@@ -32,7 +32,7 @@ public final class Parser implements AutoCloseable {
         this.lone = host.engine().get().loneMachine(versions(base));
     }
 
-    /** @throws JobFileException if the cluster has no Nomad */
+    /** Throws a {@link JobFileException} if the cluster has no Nomad. */
     public static Versions versions(Topology topology) {
         if (!topology.hasNomad()) {
             throw new JobFileException(
