@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiAnswer;
+import io.nonet.client.ApiException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
@@ -118,12 +119,11 @@ record AgentListings(Map<Question, JsonNode> answers) {
 
     /** A version that lacks the path, and an agent that refuses the call, give only the status. */
     private static JsonNode ask(Cluster cluster, Question question) {
-        ApiAnswer answer = question.api(cluster)
-                .get(question.path())
-                .accepting(400, 403, 404, 405)
-                .send();
-        if (answer.status() != 200) {
-            return IntNode.valueOf(answer.status());
+        ApiAnswer answer;
+        try {
+            answer = question.api(cluster).get(question.path()).send();
+        } catch (ApiException e) {
+            return IntNode.valueOf(e.status());
         }
         JsonNode json = answer.text().strip().equals("null") ? Json.object().arrayNode() : answer.json();
         forget(json);

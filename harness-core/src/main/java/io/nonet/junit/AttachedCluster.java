@@ -185,7 +185,7 @@ final class AttachedCluster extends ReusedCluster {
             Cluster cluster = launcher.get().attach(name, Timeline.start(clock));
             activeFaults(cluster).ifPresent(warning -> LOG.warn("{}", warning));
             reset(cluster).run();
-        } catch (EnvironmentUnusableException | StateNotRestoredException | MachineException e) {
+        } catch (RuntimeException e) {
             LOG.warn("The state of cluster {} was not restored: {}", name, e.getMessage());
         }
     }

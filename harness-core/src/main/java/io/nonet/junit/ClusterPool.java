@@ -5,6 +5,7 @@ import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Provisioner;
@@ -413,11 +414,12 @@ final class ClusterPool implements AutoCloseable {
                 // An upgrade, a rotation, or a change of settings or nodes takes longer to undo than a launch.
                 List<String> changes = lastingChanges();
                 if (changes.isEmpty()) {
-                    changes = new FaultsOfTests(attach(current), List.of()).healWithin(launchTime, run.timeline());
-                }
-                if (changes.isEmpty()) {
                     Cluster cluster = launcher().attach(current, run.timeline());
-                    changes = new ClusterReset(cluster, atLaunch).run();
+                    if (!ClusterDirectory.of(cluster).activeFaults().isEmpty()) {
+                        // On a timeline of its own: these are not the faults of the next test.
+                        changes = new FaultsOfTests(attach(current), List.of()).healWithin(launchTime, run.timeline());
+                    }
+                    changes = changes.isEmpty() ? new ClusterReset(cluster, atLaunch).run() : changes;
                     if (changes.isEmpty()) {
                         return Optional.of(cluster);
                     }

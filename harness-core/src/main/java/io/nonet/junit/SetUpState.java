@@ -39,7 +39,7 @@ final class SetUpState {
     private final FaultsOfTests faults;
 
     /** A nested class has a copy of its own. */
-    private final String copy = "/var/lib/nonet-set-up/" + UUID.randomUUID();
+    private final String copy = "/var/tmp/nonet-set-up-" + UUID.randomUUID();
 
     private int knownChanges;
 

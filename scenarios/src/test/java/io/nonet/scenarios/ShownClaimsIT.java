@@ -219,7 +219,8 @@ class ShownClaimsIT {
     @Test
     void theEndOfATestAwaitsACrashUnlessTheTestHasClosedWhatTheJobNeeds(Cluster cluster) throws IOException {
         LateChecks atTheEnd = LateChecks.of(cluster.name()).orElseThrow();
-        RunningJob.deploy(cluster, new ShellJob("young", QUICK, ONCE, "sleep 7; exit 3").file());
+        RunningJob.deploy(cluster, new ShellJob("young", QUICK, ONCE, "sleep 9; exit 3").file())
+                .exec("true");
         assertThatThrownBy(atTheEnd::run).hasMessageContaining("Exit Code: 3");
 
         RunningJob caller;

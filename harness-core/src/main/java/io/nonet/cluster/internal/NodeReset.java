@@ -27,19 +27,19 @@ public final class NodeReset {
             /etc/hosts /root/.docker/* /var/lib/consul/serf/local.keyring /var/lib/nomad/server/serf.keyring 2>/dev/null
         """;
 
-    /** Nomad's plugins and the node's Docker engine make their own entries whenever they need them. */
+    /** Nomad's plugins, the node's Docker engine and a droplet's systemd and connections make their own entries whenever they need them. */
     private static final String ENTRIES = """
         entries() {
             find / /tmp /var/tmp /dev/shm /home /root /srv /opt /mnt SHARED -mindepth 1 -maxdepth 1 \\
-                ! -type s ! -path '/tmp/plugin*' ! -path /opt/containerd ! -path /root/.docker "$@" 2>/dev/null
+                ! -type s ! -path '/tmp/plugin*' ! -path '/tmp/nonet-ssh-*' ! -path '*/systemd-private-*' \\
+                ! -path /opt/containerd ! -path /root/.docker "$@" 2>/dev/null
         }
         """.replace("SHARED", HostVolume.SHARED);
 
     /** Takes the entries of the launch. A client is killed, since one that is asked to stop may drain itself first. */
     private static final String RESET = """
         grep -lsz '^MARK=' /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
-        for entry; do set -- "$@" ! -path "$entry" && shift; done
-        entries "$@" -print0 | xargs -0 rm -rf -- /var/lib/nonet-volumes || exit 1
+        entries -print0 | grep -zvxF "$(printf '%s\\n' "$@")" | xargs -0 rm -rf -- /var/lib/nonet-volumes || exit 1
         [ ! -e PATHS ] || { xargs -0 rm -rf -- <PATHS && rm PATHS; } || exit 1
         if [ -e /etc/nomad.d/own-job.hcl ]; then rm /etc/nomad.d/own-*.hcl && sv kill /etc/service/nomad || exit 1; fi
         """.replace("MARK", OF_A_SHELL).replace("PATHS", PATHS_OF_JOBS);

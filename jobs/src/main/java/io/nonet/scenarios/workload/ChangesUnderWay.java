@@ -8,6 +8,7 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.EventType;
@@ -53,14 +54,14 @@ final class ChangesUnderWay {
         return new JobWaits(job).deploymentLimit();
     }
 
-    /** The first change that is under way, in words. There is none while a fault keeps all of Nomad's servers from answering. */
+    /** The first change that is under way, in words. There is none while all of Nomad's servers are down, or a fault silences them. */
     Optional<String> underWay() {
         boolean hasFaults = !ClusterDirectory.of(job.cluster()).activeFaults().isEmpty();
         NomadClient nomad = job.cluster().nomad().inNamespace("*").withCallTimeout(CALL_LIMIT);
         try {
-            return look(hasFaults ? nomad.stale() : nomad);
+            return look(hasFaults || nomad.stale().status().leader().isEmpty() ? nomad.stale() : nomad);
         } catch (ApiUnreachableException e) {
-            if (hasFaults) {
+            if (hasFaults || !TimeoutRetry.isTimeout(e)) {
                 return Optional.empty();
             }
             throw e;

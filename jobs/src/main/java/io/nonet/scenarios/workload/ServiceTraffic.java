@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
@@ -400,7 +401,7 @@ public final class ServiceTraffic implements AutoCloseable {
             if (!isClosed && !Thread.currentThread().isInterrupted()) {
                 cutShort = changes.flatMap(ChangesUnderWay::underWay);
             }
-        } catch (ClientException | MachineException e) {
+        } catch (ClientException | MachineException | EnvironmentUnusableException e) {
             cutShort = Optional.of("Nomad did not tell whether a change was under way (" + e.getMessage() + ")");
         } finally {
             isClosed = true;

@@ -26,6 +26,7 @@ import io.nonet.operator.Operator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,10 +62,15 @@ public final class EarlyExitCheck {
     /** When the healthy process of a task was first found missing on its machine. */
     private final Map<Task, Instant> missedAt = new HashMap<>();
 
-    /** When a test first did something to each node of these allocations. A later test of the same set-up has another timeline. */
+    /** When a fault first hit each node of these allocations. A later test of the same set-up has another timeline. */
     private final Map<String, Instant> touchedAt = new HashMap<>();
 
+    private final Set<Commands> commands = new HashSet<>();
+
     private boolean isOver;
+
+    /** A test has run commands on a node. They explain a crash there until that test ends, and a moment after the last of them. */
+    private record Commands(String node, Instant from, Instant until) {}
 
     private record Task(String allocation, String name) {}
 
@@ -150,6 +156,18 @@ public final class EarlyExitCheck {
                     .filter(seen -> touches(seen.observation(), allocation.nodeName()))
                     .findFirst()
                     .ifPresent(seen -> touchedAt.putIfAbsent(allocation.nodeName(), seen.time()));
+            List<Instant> times = later.stream()
+                    .filter(seen -> seen.observation() instanceof Observation.Step step
+                            && step.description().startsWith("on " + allocation.nodeName() + ": "))
+                    .map(TimedObservation::time)
+                    .toList();
+            if (!times.isEmpty()) {
+                commands.add(new Commands(
+                        allocation.nodeName(),
+                        times.getFirst(),
+                        Collections.max(List.of(
+                                cluster.timeline().instant(), times.getLast().plus(MOMENT)))));
+            }
         }
     }
 
@@ -298,7 +316,11 @@ public final class EarlyExitCheck {
                 || Stream.concat(
                                 Stream.ofNullable(touchedAt.get(allocation.nodeName())),
                                 ClusterParts.of(cluster).exposureClosedAt().stream())
-                        .anyMatch(time -> time.isBefore(crash.time().plus(MOMENT)));
+                        .anyMatch(time -> time.isBefore(crash.time().plus(MOMENT)))
+                || commands.stream()
+                        .anyMatch(some -> some.node().equals(allocation.nodeName())
+                                && some.from().isBefore(crash.time().plus(MOMENT))
+                                && crash.time().isBefore(some.until().plus(MOMENT)));
     }
 
     private static boolean touches(Observation seen, String node) {
@@ -315,7 +337,7 @@ public final class EarlyExitCheck {
                                     .orElse(true)))
                     .orElse(true);
         }
-        return seen instanceof Observation.Step step && step.description().startsWith("on " + node + ": ");
+        return false;
     }
 
     /** The check could not be made, so the test has not passed. */
