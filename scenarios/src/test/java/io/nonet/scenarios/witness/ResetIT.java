@@ -7,6 +7,7 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
@@ -26,17 +27,17 @@ class ResetIT {
 
     @Test
     void ofConsulAlone(@TempDir Path folder) {
-        leaveEach(
-                folder,
-                Topology.builder()
-                        .nomad(false)
-                        .acl(true)
-                        .connect(true)
-                        .configuration(
-                                OWN_SERVICE,
-                                ConfigurationFile.of(Agent.CONSUL, "allow.hcl", "acl { default_policy = \"allow\" }"))
-                        .build(),
-                _ -> true);
+        leaveEach(folder, consulAlone().configuration(OWN_SERVICE).build(), _ -> true);
+    }
+
+    @Test
+    void ofConsulsAcls(@TempDir Path folder) {
+        List<Litter> withoutAcls = Litter.suiting(consulAlone().build());
+        leaveEach(folder, consulAlone().acl(true).build(), litter -> !withoutAcls.contains(litter));
+    }
+
+    private static TopologyBuilder consulAlone() {
+        return Topology.builder().nomad(false).connect(true);
     }
 
     @Test
