@@ -62,7 +62,7 @@ final class WarmUpCommand extends CliCommand {
                 new CliContext(quiet, context.clock(), folder.path, context.environment(), context.engine());
         try {
             Launch.onDocker(inFolder, topology, LIFETIME, LIMIT, Keep.NEVER, "nonet warm-up")
-                    .run(status -> status.lines(context.clock().instant(), false));
+                    .run(status -> status.lines(context.clock().instant()));
             ClusterStatus.of(inFolder, topology.name());
         } finally {
             try (folder) {

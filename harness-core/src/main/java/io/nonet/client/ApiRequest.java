@@ -32,6 +32,7 @@ public final class ApiRequest {
 
     private final OkHttpClient http;
     private final List<URI> bases;
+ private final Runnable afterSilence;
     private final String method;
     private final HttpUrl.Builder url;
     private final AnsweringAgent respondent;
@@ -45,8 +46,7 @@ public final class ApiRequest {
 
     ApiRequest(
             OkHttpClient http,
-            List<URI> bases,
-            Duration limit,
+            List<URI> bases, Runnable afterSilence, Duration limit,
             String method,
             HttpUrl.Builder url,
             AnsweringAgent respondent,
@@ -54,6 +54,7 @@ public final class ApiRequest {
         this.headers = headers;
         this.http = http;
         this.bases = bases;
+ this.afterSilence = afterSilence;
         this.limit = limit;
         this.method = method;
         this.url = url;
@@ -272,6 +273,7 @@ public final class ApiRequest {
     /** Makes the exception for a failed call, and closes the idle connections to this agent: they are probably broken, too. */
     private ApiUnreachableException unreachable(Request request, IOException failure) {
         http.connectionPool().evictAll();
+ if (!Thread.currentThread().isInterrupted()) { afterSilence.run(); }
         IOException cause =
                 Thread.currentThread().isInterrupted() ? new InterruptedIOException("interrupted") : failure;
         return new ApiUnreachableException(name(request), "got no answer", limit, cause);

@@ -71,7 +71,7 @@ public final class HttpApi {
      * The API of the first of several agents that can be reached. A call goes on to the next if its connection fails, unless it is a write
      * that may have arrived, or its time is up.
      *
-     * @param bases returns at least one address; called before each call
+     * @param bases returns at least one address; called before each call, and after one without an answer, so that it can throw the real cause
      */
     public static HttpApi atFirstOf(Supplier<List<URI>> bases, MutualTls tls) {
         return new HttpApi(
@@ -188,7 +188,7 @@ public final class HttpApi {
         if (pathAndQuery.length > 1) {
             url.encodedQuery(pathAndQuery[1]);
         }
-        ApiRequest request = new ApiRequest(http, now, callTimeout, method, url, respondent, headers);
+        ApiRequest request = new ApiRequest(http, now, bases::get, callTimeout, method, url, respondent, headers);
         query.forEach(request::query);
         return request;
     }

@@ -184,8 +184,7 @@ final class Boot {
             if (answering.isEmpty()) {
                 silent.add(
                         "no agent was ever reached, for example "
-                                + AgentSystem.all(cluster).get(0).url(nodes.get(0))
-                                + "; if the container engine runs on another host, run Nonet on that host: the ports are published there");
+                                + AgentSystem.all(cluster).get(0).url(nodes.get(0)));
             }
             throw new NotReadyException(cluster.name(), within, silent);
         }

@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import java.io.IOException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
@@ -22,7 +23,7 @@ final class StallWatch {
         this.before = Machine.totalTimeStalled(cluster);
     }
 
-    /** Returns what the test fails with. A scenario that was only late after a stall proves nothing; a user's test gets a warning. */
+    /** Returns what the test fails with. One that was only late after a stall proves nothing; any other test of a user gets a warning. */
     Throwable judge(Throwable failure, boolean isScenario) {
         // Whoever has recorded results of jobs has already judged what a stall explains.
         boolean isJudged = !cluster.timeline()
@@ -32,15 +33,16 @@ final class StallWatch {
         if (Machine.totalTimeStalled(cluster).compareTo(before) <= 0 || TestFailure.isAbort(failure) || isJudged) {
             return failure;
         }
+        
+boolean hidesViolation = Stream.of(failure.getSuppressed())
+                .anyMatch(later -> later instanceof AssertionError && !isOfTiming(later));
+        if (isOfTiming(failure) && !hidesViolation) {
+            return new StalledConnectionError(Story.reason(failure), failure);
+        }
         if (!isScenario) {
             new Story(cluster.timeline()).warn(StalledConnectionError.DOUBT);
-            return failure;
         }
-        boolean hidesViolation = Stream.of(failure.getSuppressed())
-                .anyMatch(later -> later instanceof AssertionError && !isOfTiming(later));
-        return isOfTiming(failure) && !hidesViolation
-                ? new StalledConnectionError(Story.reason(failure), failure)
-                : failure;
+        return failure;
     }
 
     private static boolean isOfTiming(Throwable failure) {
@@ -48,6 +50,7 @@ final class StallWatch {
                 || failure instanceof VacuousScenarioError
                 || failure instanceof ConditionTimeoutException
                 || failure instanceof ClientException
-                || failure instanceof MachineException;
+                || failure instanceof MachineException
+ || failure instanceof IOException;
     }
 }

@@ -549,10 +549,6 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         return SshMachine.openSshArguments(state.keyFile(), state.hostKeys(), host, command);
     }
 
-    /** The folder for the files of background processes that keep SSH tunnels to a cluster open; it may not exist yet. */
-    public Path tunnelFolder(String cluster) {
-        return state(cluster).tunnelFolder();
-    }
 
     private Path project() {
         return workingDirectory.toAbsolutePath().normalize();

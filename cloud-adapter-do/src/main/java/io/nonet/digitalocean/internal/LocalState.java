@@ -125,12 +125,6 @@ record LocalState(Path path) {
         return path.resolve(KEY);
     }
 
-    /** The folder where background processes describe the SSH tunnels that they keep open; they end once their files are deleted. */
-    Path tunnelFolder() {
-        // The name that earlier releases use.
-        return path.resolve("ways");
-    }
-
     /** A node's power switch that keeps a file while it is off, so that no process waits for the machine to answer. */
     Power recording(NodeSpec node, Power power) {
         Path off = path.resolve(node.name() + OFF);
@@ -253,8 +247,8 @@ record LocalState(Path path) {
                 Files.deleteIfExists(path.resolve(file));
             }
             deleteIn(path, "*" + OFF);
-            deleteIn(tunnelFolder(), "*");
-            Files.deleteIfExists(tunnelFolder());
+            deleteIn(new ClusterDirectory(path).tunnels(), "*");
+            Files.deleteIfExists(new ClusterDirectory(path).tunnels());
         } catch (IOException e) {
             throw EnvironmentUnusableException.unremovable(path, e);
         }

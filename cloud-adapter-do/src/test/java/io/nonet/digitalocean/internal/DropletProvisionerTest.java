@@ -1,5 +1,6 @@
 package io.nonet.digitalocean.internal;
 
+import io.nonet.cluster.internal.ClusterDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -182,7 +183,7 @@ class DropletProvisionerTest {
     @Test
     void destroyDeletesTheTunnelFolder() throws IOException {
         provisioner.reserve(Topology.nineNodes(), lease());
-        Path tunnels = Files.createDirectory(provisioner.tunnelFolder("nonet"));
+        Path tunnels = Files.createDirectory(ClusterDirectory.of(folder, "nonet").tunnels());
         Files.writeString(tunnels.resolve("consul-0.json"), "{}");
         provisioner.destroy("nonet");
         assertThat(folder.resolve(".nonet")).doesNotExist();

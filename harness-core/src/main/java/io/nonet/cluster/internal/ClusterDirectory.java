@@ -133,11 +133,11 @@ public record ClusterDirectory(Path path) {
                 .toList();
     }
 
-    private void deleteTokens() throws IOException {
-        for (String name : requireNonNullElse(tokens().toFile().list(), new String[0])) {
-            Files.deleteIfExists(token(name));
+    private static void deleteWithFiles(Path folder) throws IOException {
+        for (String name : requireNonNullElse(folder.toFile().list(), new String[0])) {
+            Files.deleteIfExists(folder.resolve(name));
         }
-        Files.deleteIfExists(tokens());
+        Files.deleteIfExists(folder);
     }
 
     /** The certificate and key of the authority that signs new certificates. */
@@ -249,6 +249,16 @@ public record ClusterDirectory(Path path) {
 
     public void keep() {
         deleteIfPresent(temporary());
+    }
+
+    /** Whether it is temporary, and belongs to the process with this {@link Owner#mark}. */
+    public boolean isMarkedBy(String mark) {
+        return readIfPresent(temporary()).equals(Optional.of(mark));
+    }
+
+    /** The files that describe tunnels which a process in the background keeps open. Earlier releases chose the name. */
+    public Path tunnels() {
+        return path.resolve("ways");
     }
 
     /** Whether a process that has ended should have removed it. */
@@ -447,7 +457,7 @@ public record ClusterDirectory(Path path) {
             Files.deleteIfExists(savedIds());
             Files.deleteIfExists(unfinished());
             Files.deleteIfExists(drained());
-            deleteTokens();
+            deleteWithFiles(tokens());
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
                     "Cannot remove the files of an earlier cluster in " + path + ": " + FileErrors.reason(e),
@@ -536,7 +546,8 @@ public record ClusterDirectory(Path path) {
                 Files.deleteIfExists(file);
                 Files.deleteIfExists(Path.of(file + NEXT));
             }
-            deleteTokens();
+            deleteWithFiles(tokens());
+ deleteWithFiles(tunnels());
         } catch (IOException e) {
             throw EnvironmentUnusableException.unremovable(path, e);
         }

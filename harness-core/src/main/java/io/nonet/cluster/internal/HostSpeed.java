@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param usual the longest time of the operation on a usual host
  */
 public record HostSpeed(Duration took, Duration usual) {
-    /** A container engine runs {@code true} in 30 to 50 ms, or up to 100 ms on a busy host. */
+    /** For a machine that is reached over a network. */
     private static final Duration COMMAND = Duration.ofMillis(100);
 
     /** Emulated CPUs are 10 to 15 times slower. Anything slower was a single delay, which must not hide a hang. */
@@ -36,7 +36,8 @@ public record HostSpeed(Duration took, Duration usual) {
 
     /** The time limit for a message: {@code 20 s}, or {@code 200 s (extended: commands take 1.0 s there)}. */
     public String words(Duration limit) {
-        String extended = " (extended: commands take " + Math.round(took.toMillis() / 100.0) / 10.0 + " s there)";
+        String extended = " (extended: commands take "
+                + (took.toMillis() < 100 ? took.toMillis() + " ms" : Math.round(took.toMillis() / 100.0) / 10.0 + " s") + " there)";
         return stretch(limit).toSeconds() + " s" + (factor() == 1 ? "" : extended);
     }
 

@@ -9,7 +9,7 @@ import java.net.URI;
 /**
  * Checks whether a server listens at an address, without a TLS handshake, which would make polling slow.
  *
- * <p>A container engine accepts connections to published ports itself and closes them at once if no process listens behind. So a
+ * <p>A published port and a tunnel accept connections themselves, and close them at once if no process listens behind. So a
  * connection counts only if it is still open a moment later.
  */
 public final class Listening {

@@ -1,5 +1,7 @@
 package io.nonet.cluster.internal;
 
+import java.util.function.Supplier;
+import io.nonet.stream.internal.Streams;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -98,9 +100,17 @@ public interface Machine {
         throw new MachineException(node().name(), "its provider does not support Vault");
     }
 
-    /** The address by which the host reaches a port on the machine's loopback interface; empty if it cannot, as with containers. */
-    default Optional<InetSocketAddress> loopback(int port) {
-        return Optional.empty();
+    /** Whether the agents' addresses stay when this process has ended, as ports do that an engine on this computer publishes. */
+    default boolean hasLastingPorts() {
+        return false;
+    }
+
+    /**
+     * Connects to whatever opens connections on the cluster's network for this process: the machine itself, or a container beside it. The
+     * result gives the streams, which are empty while they are lost.
+     */
+    default Supplier<Optional<Streams>> network() {
+        throw new MachineException(node().name(), "has no way to the cluster's network");
     }
 
     /**
@@ -202,14 +212,14 @@ public interface Machine {
         return HostSpeed.USUAL;
     }
 
-    /** How long a message takes from this computer to the machine and back; zero if it runs here, or was not reached yet. */
+    /** How long a message takes from this computer to the machine and back; zero if its ports are published here, or it was not reached yet. */
     default Duration roundTrip() {
         return Duration.ZERO;
     }
 
     /**
      * For how long this process could not reach the machine so far, although it had not switched it off. Calls were delayed by that time.
-     * Always zero for a machine on this computer.
+     * Always zero if its ports are published here.
      */
     default Duration timeStalled() {
         return Duration.ZERO;

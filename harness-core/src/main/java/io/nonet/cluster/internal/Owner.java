@@ -69,6 +69,17 @@ public record Owner(String host, long process, long startedMillis) {
                 && !new Owner(localHost(), Long.parseLong(mark.group(2)), Long.parseLong(mark.group(3))).isAlive();
     }
 
+    /** Whether a text has the {@link #mark} of a process that this one cannot see: of another user, container or computer. */
+    public static boolean isElsewhere(String text) {
+        Matcher mark = MARK.matcher(text);
+        return mark.find() && !mark.group(1).equals(ThisProcess.SCOPE);
+    }
+
+    /** Returns this owner as its {@link #mark} shows it: a container may have the name of this host, and other processes. */
+    public Owner withMark(String mark) {
+        return isOnThisHost() && isElsewhere(mark) ? new Owner(host + " (another container or user)", process, startedMillis) : this;
+    }
+
     private static final class ThisProcess {
         static final Owner OWNER = current();
 

@@ -3,7 +3,7 @@ package io.nonet.cluster.internal;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
 
-/** A scenario has failed while this computer could not always reach the cluster, so it proves nothing. */
+/** A test has failed while this computer could not always reach the cluster, so it proves nothing. */
 public final class StalledConnectionError extends AssertionError implements Judged {
     public static final String DOUBT =
             "This host's connection to the cluster was interrupted during the test, which may explain its failure.";

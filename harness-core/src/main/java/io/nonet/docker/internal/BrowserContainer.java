@@ -1,5 +1,10 @@
 package io.nonet.docker.internal;
 
+import java.util.Optional;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import io.nonet.stream.internal.Tunnel;
+import io.nonet.stream.internal.RemoteSockets;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.DockerException;
@@ -43,7 +48,7 @@ public final class BrowserContainer implements AutoCloseable {
     private static final String STARTED = "ChromeDriver was started successfully";
     private static final String LOOPBACK = "127.0.0.1";
     private static final int GATE_PORT = 9514;
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    
 
     /** It logs no request, since its path has the secret. */
     private static final String GATE = """
@@ -58,7 +63,7 @@ public final class BrowserContainer implements AutoCloseable {
               scgi_temp_path /tmp/scgi;
               uwsgi_temp_path /tmp/uwsgi;
               server {
-                listen %d;
+                listen 127.0.0.1:%d;
                 location / { return 403; }
                 location /%s/ {
                   proxy_pass http://127.0.0.1:9515/;
@@ -69,15 +74,22 @@ public final class BrowserContainer implements AutoCloseable {
             }
             """;
 
-    private final DockerClient docker;
     private final SideContainer container;
-    private final String secret;
+    private final ContainerLink link;
+    private final Tunnel gate;
+    private final String secret = UUID.randomUUID().toString();
     private final Map<Integer, GatewayTunnel> tunnels = new ConcurrentHashMap<>();
 
-    private BrowserContainer(DockerClient docker, SideContainer container, String secret) {
-        this.docker = docker;
+    private BrowserContainer(Engine engine, SideContainer container) {
+        String name = container.networkName();
         this.container = container;
-        this.secret = secret;
+        this.link = new ContainerLink(engine.connection, name, new ExecTransport(engine, name, ":", Duration.ofSeconds(2)));
+        try {
+            this.gate = new Tunnel(() -> link.current().map(streams -> new Tunnel.Way(streams, LOOPBACK, GATE_PORT)), false);
+        } catch (IOException e) {
+            container.close();
+            throw new UncheckedIOException("Cannot listen on 127.0.0.1 for the browser: " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -90,25 +102,27 @@ public final class BrowserContainer implements AutoCloseable {
      * @throws EnvironmentUnusableException if the image is missing, or the container does not start
      */
     public static BrowserContainer start(String cluster, String name, List<MachineFile> files) {
-        DockerClient docker = EngineConnection.open();
-        requireImage(docker);
-        ExposedPort gate = ExposedPort.tcp(GATE_PORT);
-        HostConfig host = HostConfig.newHostConfig()
-                .withPortBindings(new PortBinding(Ports.Binding.bindIp(LOOPBACK), gate))
-                .withCapDrop(Capability.ALL)
+        Engine engine = Engine.connect();
+ requireImage(engine.docker);
+ HostConfig host = HostConfig.newHostConfig()
+.withCapDrop(Capability.ALL)
                 .withSecurityOpts(List.of("no-new-privileges", "seccomp=" + SECCOMP_PROFILE));
-        var container = SideContainer.create(
-                docker,
-                cluster,
-                name,
-                IMAGE,
-                creating -> creating.withExposedPorts(gate).withHostConfig(host));
-        BrowserContainer browser =
-                new BrowserContainer(docker, container, UUID.randomUUID().toString());
-        List<MachineFile> all = new ArrayList<>(files);
+        var container = SideContainer.create(engine.docker, cluster, name, IMAGE, creating -> creating.withHostConfig(host));
+ BrowserContainer browser = new BrowserContainer(engine, container);
+List<MachineFile> all = new ArrayList<>(files);
         all.add(new MachineFile("/etc/browser/nginx.conf", GATE.formatted(GATE_PORT, browser.secret), 0600));
-        container.startWith(all, USER, () -> container.log().contains(STARTED) && Listening.at(browser.driver()));
+        container.startWith(all, USER, () -> container.log().contains(STARTED) && browser.gateListens());
         return browser;
+    }
+
+    private boolean gateListens() {
+        try (RemoteSockets sockets = new RemoteSockets(_ -> Optional.of(link.connect()));
+                Socket socket = sockets.create(Duration.ZERO)) {
+            socket.connect(new InetSocketAddress(LOOPBACK, GATE_PORT));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static void requireImage(DockerClient docker) {
@@ -125,7 +139,7 @@ public final class BrowserContainer implements AutoCloseable {
     /** The address of ChromeDriver, for WebDriver clients on this host. Its path is a secret. */
     public URI driver() {
         return URI.create(
-                "http://" + LOOPBACK + ":" + container.address(GATE_PORT).getPort() + "/" + secret);
+                "http://" + LOOPBACK + ":" + gate.port() + "/" + secret);
     }
 
     /**
@@ -136,7 +150,7 @@ public final class BrowserContainer implements AutoCloseable {
     public void allow(URI page) {
         tunnels.computeIfAbsent(page.getPort(), port -> {
             try {
-                return tunnel(port);
+                return GatewayTunnel.open("port " + port, link.connect(), LOOPBACK, port, () -> new Socket(LOOPBACK, port));
             } catch (IOException | DockerException e) {
                 throw new EnvironmentUnusableException(
                         "The browser cannot reach port " + port + " of this host: " + e.getMessage() + ".",
@@ -146,35 +160,6 @@ public final class BrowserContainer implements AutoCloseable {
         });
     }
 
-    private GatewayTunnel tunnel(int port) throws IOException {
-        String exec = docker.execCreateCmd(container.networkName())
-                .withCmd("perl", "-e", GatewayTunnel.SCRIPT, LOOPBACK, Integer.toString(port))
-                .withAttachStdin(true)
-                .withAttachStdout(true)
-                .exec()
-                .getId();
-        Pipe pipe = Pipe.open();
-        GatewayTunnel tunnel = new GatewayTunnel(
-                "port " + port,
-                Channels.newOutputStream(pipe.sink()),
-                () -> new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port));
-        docker.execStartCmd(exec).withStdIn(tunnel.input(pipe)).exec(new ResultCallback.Adapter<Frame>() {
-            @Override
-            public void onNext(Frame frame) {
-                tunnel.receive(frame.getPayload());
-            }
-
-            @Override
-            public void close() throws IOException {
-                try (tunnel) {
-                    super.close();
-                }
-            }
-        });
-        tunnel.listen(LIMIT);
-        return tunnel;
-    }
-
     public String log() {
         return container.log();
     }
@@ -182,7 +167,8 @@ public final class BrowserContainer implements AutoCloseable {
     /** Kills and removes the container. Safe to repeat. */
     @Override
     public void close() {
-        tunnels.values().forEach(GatewayTunnel::close);
+        gate.close();
+ link.drop();
         container.close();
     }
 }

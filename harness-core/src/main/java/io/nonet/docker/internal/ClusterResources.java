@@ -1,5 +1,7 @@
 package io.nonet.docker.internal;
 
+import java.util.HashMap;
+import java.util.function.Supplier;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.DockerException;
@@ -86,13 +88,12 @@ record ClusterResources(
 
     static ClusterResources withLabel(DockerClient docker, String cluster, String label) {
         List<String> filter = List.of(label);
-        var containers = docker.listContainersCmd().withShowAll(true).withLabelFilter(filter);
-        var volumes = docker.listVolumesCmd().withFilter("label", filter);
-        var networks = docker.listNetworksCmd().withFilter("label", filter);
+        Supplier<List<Container>> containers = Parallel.begin(docker.listContainersCmd().withShowAll(true).withLabelFilter(filter)::exec);
+        Supplier<List<Network>> networks = Parallel.begin(docker.listNetworksCmd().withFilter("label", filter)::exec);
         try {
-            List<InspectVolumeResponse> found = volumes.exec().getVolumes();
-            return new ClusterResources(cluster, containers.exec(), found == null ? List.of() : found, networks.exec());
-        } catch (DockerException e) {
+            List<InspectVolumeResponse> found = docker.listVolumesCmd().withFilter("label", filter).exec().getVolumes();
+            return new ClusterResources(cluster, containers.get(), found == null ? List.of() : found, networks.get());
+} catch (DockerException e) {
             String answer = String.valueOf(e.getMessage()).strip();
             throw new EnvironmentUnusableException(
                     "Cannot list Docker resources: " + answer, "Check the engine's log.", e);
@@ -113,28 +114,38 @@ record ClusterResources(
     }
 
     /** The cluster that these resources belong to. Parts of it may be missing. */
-    ProvisionedCluster toCluster(DockerClient docker) {
+    ProvisionedCluster toCluster(Engine engine) {
         Optional<Topology> topology = topology();
         return new ProvisionedCluster(
                 cluster,
                 topology,
                 lease().map(Lease::renewed),
-                topology.map(known -> machines(docker, known, addresses().orElseThrow()))
+                topology.map(known -> machines(engine, known, addresses().orElseThrow()))
                         .orElse(List.of()),
                 volumes.stream().anyMatch(volume -> volume.getLabels().containsKey(Labels.COMPLETE)));
     }
 
     /** The machines of these containers, in node order. */
-    List<Machine> machines(DockerClient docker, Topology topology, Addresses addresses) {
+    List<Machine> machines(Engine engine, Topology topology, Addresses addresses) {
         List<Machine> machines = new ArrayList<>();
         HostPorts reserved = ports();
+ ClusterAccess access = engine.access(this);
         for (NodeSpec node : topology.nodes()) {
             for (Container container : containers) {
                 if (node.name().equals(container.getLabels().get(Labels.NODE))) {
-                    var ports = new AtomicReference<>(DockerMachine.ports(container));
-                    machines.add(
-                            new DockerMachine(docker, container.getId(), node, addresses.of(node), ports, reserved));
-                }
+                    Map<Integer, Integer> ports = DockerMachine.ports(container);
+                    access.follow(node.name(), container.getId(), addresses.of(node));
+                    access.saw(container.getId(), "running".equals(container.getState()), ports.values());
+                    machines.add(new DockerMachine(
+                            engine,
+                            access,
+                            container.getId(),
+                            node,
+                            addresses.of(node),
+                            HostPorts.apis(topology, node),
+                            new AtomicReference<>(ports),
+                            Optional.of(reserved).filter(_ -> !container.getLabels().containsKey(Labels.UNPUBLISHED))));
+}
             }
         }
         return machines;
@@ -163,6 +174,40 @@ record ClusterResources(
     /** The id of an image for a helper container: the image of the cluster's containers, else any machine image. */
     private Optional<String> helperImage(DockerClient docker) {
         return containers.stream().map(Container::getImageId).findFirst().or(() -> MachineImage.anyId(docker));
+    }
+
+    /** The id of the image of a node; empty if no node has a container. */
+    Optional<String> nodeImage() {
+        return containers.stream().filter(container -> container.getLabels().containsKey(Labels.NODE)).map(Container::getImageId).findFirst();
+    }
+
+    Optional<Container> relay() {
+        return containers.stream().filter(ClusterResources::isRelay).findFirst();
+    }
+
+    private static boolean isRelay(Container container) {
+        return container.getLabels().containsKey(Labels.RELAY);
+    }
+
+    boolean hasNetwork(String id) {
+        return networks.stream().anyMatch(network -> network.getId().equals(id));
+    }
+
+    /** Returns a copy of the labels of the launch, by which the cluster is found and removed. */
+    Map<String, String> commonLabels() {
+        Map<String, String> labels = new HashMap<>(networks.getFirst().getLabels());
+        labels.remove(Labels.TOPOLOGY);
+        labels.remove(Labels.PORTS);
+        return labels;
+    }
+
+    boolean isTemporary() {
+        return labels().anyMatch(labels -> labels.containsKey(Labels.TEMPORARY));
+    }
+
+    /** The ports that new nodes publish. Only a cluster that is to outlast its launch has any. */
+    HostPorts portsToPublish() {
+        return !isTemporary() || lease().filter(Lease::detached).isPresent() ? ports() : HostPorts.NONE;
     }
 
     private Optional<Topology> topology() {
@@ -236,7 +281,9 @@ record ClusterResources(
         Optional<String> image = hostCgroups ? helperImage(docker) : Optional.empty();
         List<StoreVolume> emptyStores = StoreVolume.emptyIn(docker, containers);
         Waiting.uninterruptibly(() -> {
-            Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId()));
+            // A process that still uses the relay makes a new one, as long as there are nodes.
+            List<Container> relayLast = containers.stream().sorted(Comparator.comparing(ClusterResources::isRelay)).toList();
+            Parallel.forEach(PARALLEL, relayLast, container -> Removal.ofContainer(docker, container.getId()));
             awaitContainersGone(docker);
         });
         emptyStores.forEach(store -> store.remove(docker));

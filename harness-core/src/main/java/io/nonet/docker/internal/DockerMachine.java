@@ -1,5 +1,7 @@
 package io.nonet.docker.internal;
 
+import java.util.function.Supplier;
+import io.nonet.stream.internal.Streams;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -44,44 +46,50 @@ import org.apache.tools.tar.TarInputStream;
 /**
  * A machine that runs as a container.
  *
- * @param ports the ports that are published now on the host's loopback address, by the container's port. Those of a container that an
- *     earlier release has created change at each start
- * @param reserved its ports while it is off
+ * @param apis the ports of its agents
+ * @param ports those that are published now on the engine's host, by the container's port. Those of a container that an earlier release has
+ *     created change at each start
+ * @param reserved its published ports while it is off; empty if it publishes none
  */
 record DockerMachine(
-        DockerClient docker,
+        Engine engine,
+        ClusterAccess access,
         String id,
         NodeSpec node,
         String address,
+        List<Integer> apis,
         AtomicReference<Map<Integer, Integer>> ports,
-        HostPorts reserved)
+        Optional<HostPorts> reserved)
         implements Machine, InContainer {
-    /** No program listens on this port. Used for ports that are not published. */
+    /** No program listens on this port. */
     private static final int CLOSED_PORT = 1;
 
-    /** Static, because all containers run on the same host. */
-    private static final AtomicReference<HostSpeed> HOST_SPEED = new AtomicReference<>(HostSpeed.USUAL);
+    /** Exists from a power cut until the container starts again, and keeps any process from opening a stream. */
+    private static final String OFF = "/dev/nonet-off";
 
-    private static final List<String> NO_OP = List.of("true");
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(2);
 
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private static final String SILENCE = "inet nonet_off";
+    
     private static final int NOT_SILENCED = 111;
 
     /**
-     * Ends all processes but those without which the container would stop, and lets no packet tell of that. Only a new connection to a
-     * published port gets a reset, whose sequence number is 0, so that callers on the host need not wait for their time limit.
+     * Ends all processes but those without which the container would stop, or this command's result get lost, and lets no packet tell of that.
+     * Only a new connection to an agent's API gets a reset, whose sequence number is 0, so that callers on the host need not wait for their time limit.
      */
     private static final String CUT_POWER = """
-            nft 'table %s {
+            nft 'table inet nonet_off {
                 chain arriving { type filter hook prerouting priority -400; policy drop; tcp dport { %s } tcp flags & (syn | ack) == syn accept; }
                 chain leaving { type filter hook postrouting priority 400; policy drop; tcp flags & rst != 0 tcp sequence 0 accept; }
             }' || exit %d
+            : >%s
+            stream="$PPID $(ps -o ppid= -p $PPID | tr -d ' ')"
             kill -s STOP -- -1
+            kill -s CONT $stream
             "$@"
             looked=$?
-            spared=" 1 $$ $(pgrep -P 1 -x runsvdir) "
+            spared=" 1 $$ $stream $(pgrep -P 1 -x runsvdir) "
             cd /proc && for process in [0-9]*; do
                 case $spared in *" $process "*) ;; *) kill -s KILL "$process" 2>/dev/null ;; esac
             done
@@ -90,89 +98,92 @@ record DockerMachine(
 
     @Override
     public HostSpeed hostSpeed() {
-        return requireNonNull(HOST_SPEED.get());
+        return ContainerLink.hostSpeed();
+    }
+
+    @Override
+    public DockerClient docker() {
+        return engine.docker;
+    }
+
+    @Override
+    public Duration roundTrip() {
+        return access.relay.roundTrip();
+    }
+
+    @Override
+    public Duration timeStalled() {
+        return access.relay.timeStalled();
+    }
+
+    @Override
+    public Supplier<Optional<Streams>> network() {
+        var _ = access.relay.connect();
+        return access.relay::current;
+    }
+
+    @Override
+    public boolean hasLastingPorts() {
+        return reserved.isPresent() && access.seesPublishedPorts();
     }
 
     @Override
     public URI consul() {
-        return url("https", Port.CONSUL_HTTPS);
+        return url(Port.CONSUL_HTTPS);
     }
 
     @Override
     public Optional<URI> nomad() {
-        return node.role().runsNomad() ? Optional.of(url("https", Port.NOMAD_HTTPS)) : Optional.empty();
+        return node.role().runsNomad() ? Optional.of(url(Port.NOMAD_HTTPS)) : Optional.empty();
     }
 
     @Override
     public URI vault() {
-        return url("https", Port.VAULT_HTTPS);
+        return url(Port.VAULT_HTTPS);
     }
 
-    private URI url(String scheme, Port port) {
-        int published = requireNonNull(ports.get())
-                .getOrDefault(port.number(), reserved.find(node, port.number()).orElse(CLOSED_PORT));
-        return URI.create(scheme + "://127.0.0.1:" + published);
+    private URI url(Port port) {
+        int local = hasLastingPorts()
+                ? requireNonNull(ports.get()).getOrDefault(port.number(), reserved.flatMap(own -> own.find(node, port.number())).orElse(CLOSED_PORT))
+                : access.port(node.name(), port.number());
+        return URI.create("https://127.0.0.1:" + local);
+    }
+
+    private ContainerLink link() {
+        return engine.link(id, () -> new ContainerLink(
+                engine.connection,
+                node.name(),
+                new ExecTransport(engine, id, "[ ! -e " + OFF + " ] || exit", PING_INTERVAL),
+                () -> {
+                    if (!isUp()) {
+                        throw new MachineException(node.name(), "the machine is down");
+                    }
+                }));
     }
 
     @Override
     public ExecResult exec(Duration limit, List<String> command) {
-        String quoted = "'" + String.join(" ", command) + "'";
-        HostSpeed known = hostSpeed();
-        String down = "cannot run " + command.getFirst() + ": the machine is down";
         try {
-            if (inspect().filter(this::isMarkedOff).isPresent()) {
-                throw new MachineException(node.name(), down);
+            return link().exec(limit, command, InputStream.nullInputStream());
+        } catch (MachineException e) {
+            if (Thread.currentThread().isInterrupted() || isUp()) {
+                throw e;
             }
-            String exec = docker.execCreateCmd(id)
-                    .withCmd(command.toArray(new String[0]))
-                    .withAttachStdout(true)
-                    .withAttachStderr(true)
-                    .exec()
-                    .getId();
-            long start = System.nanoTime();
-            try (ContainerOutput running = docker.execStartCmd(exec).exec(new ContainerOutput())) {
-                boolean ended = running.endsWithin(known.stretch(limit))
-                        || (known.equals(HostSpeed.USUAL)
-                                && !command.equals(NO_OP)
-                                && running.endsWithin(extraTime(limit)));
-                if (!ended) {
-                    throw new MachineException(
-                            node.name(),
-                            quoted + " did not end within " + hostSpeed().words(limit),
-                            new TimeoutException());
-                }
-                HOST_SPEED.accumulateAndGet(
-                        HostSpeed.ofCommand(Duration.ofNanos(System.nanoTime() - start)), HostSpeed::faster);
-                return running.result(docker.inspectExecCmd(exec).exec().getExitCodeLong());
-            }
-        } catch (ConflictException e) {
-            // Docker's answer 409: the container is not running.
-            throw new MachineException(node.name(), down, e);
-        } catch (DockerException | EnvironmentUnusableException | IOException e) {
-            throw new MachineException(node.name(), "cannot run " + quoted + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MachineException(node.name(), "interrupted while it ran " + quoted, e);
+            throw new MachineException(node.name(), "cannot run " + command.getFirst() + ": the machine is down");
         }
-    }
-
-    /** How much longer to wait for this process's first command if it is late: a command that does nothing shows if the host is slow. */
-    private Duration extraTime(Duration limit) {
-        exec(limit, NO_OP);
-        return hostSpeed().stretch(limit).minus(limit);
     }
 
     @Override
     public void write(List<MachineFile> files) {
-        try (InputStream archive = FileArchive.of(GatewayContainers.admitting(docker, this::cluster, files))) {
-            unpack(docker, id, archive, "/");
+        try (InputStream archive = FileArchive.of(GatewayContainers.admitting(docker(), this::cluster, files))) {
+            unpack(docker(), id, archive, "/");
         } catch (DockerException | EnvironmentUnusableException | IOException e) {
             throw new MachineException(node.name(), "cannot write files: " + e.getMessage(), e);
         }
     }
 
     private String cluster() {
-        return requireNonNull(docker.inspectContainerCmd(id).exec().getConfig().getLabels())
+        return requireNonNull(docker().inspectContainerCmd(id).exec().getConfig().getLabels())
                 .getOrDefault(Labels.CLUSTER, "");
     }
 
@@ -185,7 +196,7 @@ record DockerMachine(
         // Copied to another folder first, so that an interrupted copy is not taken for the program.
         String arriving = "/opt/arriving";
         shell("rm -rf " + arriving + " && mkdir " + arriving);
-        MachineImage.copyProgram(docker, agent, version, folder, id, arriving);
+        MachineImage.copyProgram(docker(), agent, version, folder, id, arriving);
         shell("mv " + arriving + "/" + version + " " + folder + " && rmdir " + arriving);
     }
 
@@ -193,9 +204,9 @@ record DockerMachine(
     @Override
     public void installJava(Consumer<String> progress) {
         synchronized (DockerMachine.class) {
-            MachineImage.runBuildScript(EngineConnection.find().dockerVariables(), List.of("--java"), progress);
+            MachineImage.runBuildScript(engine.connection.dockerVariables(), List.of("--java"), progress);
         }
-        MachineImage.copyFolder(docker, "nonet/java:latest", "/java", id, "/usr/lib");
+        MachineImage.copyFolder(docker(), "nonet/java:latest", "/java", id, "/usr/lib");
         shell("ln -sf /usr/lib/java/bin/java /usr/bin/java");
     }
 
@@ -207,7 +218,7 @@ record DockerMachine(
     public void unpack(InputStream archive, String folder) {
         exec(Duration.ofSeconds(10), List.of("mkdir", "-p", folder));
         try {
-            unpack(docker, id, archive, folder);
+            unpack(docker(), id, archive, folder);
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot unpack files in " + folder + ": " + e.getMessage(), e);
         }
@@ -226,7 +237,7 @@ record DockerMachine(
         String path = "/var/log/nonet/" + service.label();
         // The engine returns the folder in a tar archive. After a power cut, svlogd begins a new file.
         try (var tar =
-                new TarInputStream(docker.copyArchiveFromContainerCmd(id, path).exec())) {
+                new TarInputStream(docker().copyArchiveFromContainerCmd(id, path).exec())) {
             Map<String, String> byAge = new TreeMap<>();
             for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.getName().matches(".*/(@.*|current)")) {
@@ -272,7 +283,7 @@ record DockerMachine(
             String changed = change.apply(name);
             if (!changed.equals(name)) {
                 // The engine shows a name after a slash.
-                docker.renameContainerCmd(id).withName(changed.substring(1)).exec();
+                docker().renameContainerCmd(id).withName(changed.substring(1)).exec();
             }
         });
     }
@@ -280,8 +291,9 @@ record DockerMachine(
     /** Empty if the container is gone. */
     private Optional<InspectContainerResponse> inspect() {
         try {
-            InspectContainerResponse container = docker.inspectContainerCmd(id).exec();
+            InspectContainerResponse container = docker().inspectContainerCmd(id).exec();
             ports.set(ports(container));
+ access.saw(id, Boolean.TRUE.equals(container.getState().getRunning()), ports(container).values());
             return Optional.of(container);
         } catch (NotFoundException e) {
             return Optional.empty();
@@ -292,12 +304,14 @@ record DockerMachine(
     public void powerOff() {
         try {
             if (hasRunningContainer()) {
-                docker.killContainerCmd(id).exec();
-                docker.waitContainerCmd(id)
+                docker().killContainerCmd(id).exec();
+                docker().waitContainerCmd(id)
                         .start()
                         .awaitCompletion(hostSpeed().stretch(LIMIT).toSeconds(), TimeUnit.SECONDS);
             }
-            rename(name -> name.replace(offMark(), ""));
+            link().drop();
+ access.disconnect(node.name());
+ rename(name -> name.replace(offMark(), ""));
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -313,24 +327,21 @@ record DockerMachine(
     }
 
     /**
-     * The engine ends all connections through the ports of a container that stops. So the emptied container keeps running, and its name
+     * A container that stops ends its connections, and leaves new ones without a reset. So the emptied container keeps running, and its name
      * tells every process that the machine is off. It must not be paused: that also freezes a {@code docker exec} that is just beginning,
      * and then the engine can neither resume nor remove the container.
      */
     @Override
     public Optional<String> cutPower(List<String> lastLook) {
-        String published = requireNonNull(ports.get()).keySet().stream()
-                .map(String::valueOf)
-                .collect(Collectors.joining(", "));
-        List<String> command =
-                new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(SILENCE, published, NOT_SILENCED), "sh"));
-        command.addAll(lastLook);
+        String refusing = apis.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(refusing, NOT_SILENCED, OFF), "sh"));
+command.addAll(lastLook);
         ExecResult cut = exec(LIMIT, command);
         if (cut.exitCode() == NOT_SILENCED) {
             throw new MachineException(node.name(), "cannot be powered off: nft " + cut.ending());
         }
-        try {
-            rename(name -> name + offMark());
+        link().drop();
+ try { rename(name -> name + offMark());
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
         }
@@ -341,9 +352,9 @@ record DockerMachine(
     public void powerOn() {
         try {
             // The process that has cut its power may have been killed before it renamed the container.
-            if (!isUp() || exec(LIMIT, List.of("nft", "list table " + SILENCE)).succeeded()) {
+            if (!isUp() || hasLostPower()) {
                 powerOff();
-                docker.startContainerCmd(id).exec();
+                docker().startContainerCmd(id).exec();
             }
             // Updates the ports, in case the engine chooses them.
             isUp();
@@ -355,6 +366,16 @@ record DockerMachine(
                                     ? "\n  What to do: Stop the program that has taken this port; a node keeps its ports."
                                     : ""),
                     e);
+        }
+    }
+
+    private boolean hasLostPower() {
+        List<String> isOff = List.of("test", "-e", OFF);
+        ContainerLink anyway = new ContainerLink(engine.connection, node.name(), new ExecTransport(engine, id, ":", PING_INTERVAL));
+        try {
+            return anyway.exec(LIMIT, isOff, InputStream.nullInputStream()).succeeded();
+        } finally {
+            anyway.drop();
         }
     }
 

@@ -18,28 +18,28 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Changes the containers of a running cluster. Labels cannot be changed, so each new list of nodes is the label of a new, empty volume. */
-record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
+record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
     @Override
     public Addresses addresses(String cluster) {
-        return ClusterResources.find(docker, cluster).addresses().orElseThrow();
+        return ClusterResources.find(engine.docker, cluster).addresses().orElseThrow();
     }
 
     @Override
     public void check(Topology topology, NodeSpec node) {
-        var _ = MachineImage.id(docker, topology.versions(node));
+        var _ = MachineImage.id(engine.docker, topology.versions(node));
     }
 
     @Override
     public void record(Topology topology, Addresses addresses) {
-        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
         String number = Integer.toString(resources.changes() + 1);
-        Map<String, String> labels = commonLabels(resources);
+        Map<String, String> labels = resources.commonLabels();
         labels.put(Labels.TOPOLOGY, TopologyText.write(topology, addresses));
         labels.put(Labels.CHANGE, number);
         try {
-            resources.ports().reserve(topology, () -> HostPorts.reserved(docker), ports -> {
+            resources.ports().reserve(engine, preflight.get().mayShareLoopback(), topology, ports -> {
                 labels.put(Labels.PORTS, ports.label());
-                docker.createVolumeCmd()
+                engine.docker.createVolumeCmd()
                         .withName(topology.name() + "-nodes-" + number)
                         .withLabels(labels)
                         .exec();
@@ -51,12 +51,12 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
 
     @Override
     public Machine create(Topology topology, NodeSpec node, String address, List<MachineFile> files) {
-        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
         var container = new MachineContainer(
-                docker, topology, node, address, resources.ports(), Labels.ofNode(commonLabels(resources), node));
+                engine.docker, topology, node, address, resources.portsToPublish(), Labels.ofNode(resources.commonLabels(), node));
         try {
             container.create(preflight.get().withheldCapabilities());
-            container.start(any -> GatewayContainers.admitting(docker, topology::name, files));
+            container.start(any -> GatewayContainers.admitting(engine.docker, topology::name, files));
         } catch (EnvironmentUnusableException e) {
             // Without its files it would never start.
             remove(topology.name(), node);
@@ -71,17 +71,17 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
         var address =
                 new ContainerNetwork.Ipam().withIpv4Address(addresses(cluster).of(node));
         try {
-            if (!docker.inspectContainerCmd(container)
+            if (!engine.docker.inspectContainerCmd(container)
                     .exec()
                     .getNetworkSettings()
                     .getNetworks()
                     .isEmpty()) {
-                docker.disconnectFromNetworkCmd()
+                engine.docker.disconnectFromNetworkCmd()
                         .withNetworkId(cluster)
                         .withContainerId(container)
                         .exec();
             }
-            docker.connectToNetworkCmd()
+            engine.docker.connectToNetworkCmd()
                     .withNetworkId(cluster)
                     .withContainerId(container)
                     .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
@@ -94,32 +94,26 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
 
     @Override
     public void remove(String cluster, NodeSpec node) {
-        ClusterResources.find(docker, cluster).removeNode(docker, node.name());
+        ClusterResources resources = ClusterResources.find(engine.docker, cluster);
+ resources.removeNode(engine.docker, node.name());
+ engine.access(resources).disconnect(node.name());
     }
 
     @Override
     public Gateway openGateway(Topology topology, String name, int port, Target target) {
-        return new GatewayContainers(docker, topology).open(name, port, target);
+        return new GatewayContainers(engine, topology).open(name, port, target);
     }
 
     @Override
     public void removeGateways(Topology topology) {
-        new GatewayContainers(docker, topology).removeAll();
+        new GatewayContainers(engine, topology).removeAll();
     }
 
     private Machine machine(String cluster, NodeSpec node) {
-        return ClusterResources.find(docker, cluster).toCluster(docker).machines().stream()
+        return ClusterResources.find(engine.docker, cluster).toCluster(engine).machines().stream()
                 .filter(machine -> machine.node().equals(node))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** Returns the labels of the launch, by which the cluster is found and removed. */
-    private static Map<String, String> commonLabels(ClusterResources resources) {
-        Map<String, String> labels = new HashMap<>(resources.networks().get(0).getLabels());
-        labels.remove(Labels.TOPOLOGY);
-        labels.remove(Labels.PORTS);
-        return labels;
     }
 
     private static EnvironmentUnusableException refused(String what, DockerException cause) {

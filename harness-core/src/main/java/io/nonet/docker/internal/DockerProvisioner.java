@@ -57,22 +57,24 @@ public final class DockerProvisioner implements Provisioner {
     /** Two simultaneous launches may pick the same free subnet. The engine refuses the second, which then tries the next subnet. */
     private static final int ATTEMPTS = 8;
     /** The number of containers that start in parallel. With more, the engine only waits for its own locks. */
-    private static final int PARALLEL = 9;
+    private static final int PARALLEL = 10;
 
     private static final String TEMPORARY_VOLUME = "-nonet-temporary";
 
     private final Set<List<Object>> validated = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> extraLabels;
+ private final boolean withRyuk;
     private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
     private final Set<String> preparedVaults = ConcurrentHashMap.newKeySet();
-    /** Not that of the client, whose first call takes half a second. */
+    /** Not that of the engine, whose first call takes half a second. */
     private final Object connectionLock = new Object();
 
     private @Nullable EngineConnection connection;
-    private @Nullable DockerClient client;
+    private @Nullable Engine engine;
 
-    private DockerProvisioner(Map<String, String> extraLabels) {
+    private DockerProvisioner(Map<String, String> extraLabels, boolean withRyuk) {
+ this.withRyuk = withRyuk;
         this.extraLabels = Map.copyOf(extraLabels);
     }
 
@@ -86,17 +88,15 @@ public final class DockerProvisioner implements Provisioner {
 
     /** Like {@link #connect()}; the provisioner also adds these labels to everything that it creates. */
     public static DockerProvisioner connect(Map<String, String> extraLabels) {
-        return new DockerProvisioner(extraLabels);
+        return new DockerProvisioner(extraLabels, false);
     }
 
     /**
-     * Like {@link #connect()}, and starts Testcontainers' Ryuk on that engine, unless {@code TESTCONTAINERS_RYUK_DISABLED} is true. Ryuk
+     * Like {@link #connect()}, but the first launch starts Testcontainers' Ryuk on that engine, unless {@code TESTCONTAINERS_RYUK_DISABLED} is true. Ryuk
      * removes everything that the provisioner creates when this process has ended, even if it was killed.
-     *
-     * @throws EnvironmentUnusableException if no engine answers, or Ryuk cannot be started
      */
     public static DockerProvisioner connectWithRyuk() {
-        return connect(Ryuk.start());
+        return new DockerProvisioner(Ryuk.labels(), true);
     }
 
     @Override
@@ -196,22 +196,26 @@ public final class DockerProvisioner implements Provisioner {
             var _ = new VaultImage(topology.vaultVersion()).id(docker());
         }
         requireFreeName(topology.name(), lease);
-        Map<String, String> used = usedSubnets();
+        String image = MachineImage.name(topology.versions(topology.nodes().getFirst()));
+        if (withRyuk) {
+            Ryuk.start(connected(), image);
+        }
+        EngineNetworks networks = EngineNetworks.read(connected(), preflight().mayShareLoopback(), image);
         if (topology.subnet().isPresent()) {
             Subnet wanted = topology.subnet().get();
-            usedBy(wanted, used).ifPresent(other -> {
+            networks.userOf(wanted).ifPresent(other -> {
                 throw subnetInUse(wanted, other);
             });
-            return createNetwork(topology, wanted, lease).orElseThrow(() -> subnetInUse(wanted, "another network"));
+            return createNetwork(topology, wanted, lease, networks).orElseThrow(() -> subnetInUse(wanted, "another network"));
         }
         // Begins at a subnet that depends on the name, so different clusters rarely try the same one.
         int start = Math.floorMod(topology.name().hashCode() * 31, SUBNETS);
         return IntStream.range(0, SUBNETS)
                 .map(step -> (start + step) % SUBNETS)
                 .mapToObj(n -> Subnet.parse("10." + (64 + n / 256) + "." + n % 256 + ".0/24"))
-                .filter(candidate -> usedBy(candidate, used).isEmpty())
+                .filter(candidate -> networks.userOf(candidate).isEmpty())
                 .limit(ATTEMPTS)
-                .flatMap(candidate -> createNetwork(topology, candidate, lease).stream())
+                .flatMap(candidate -> createNetwork(topology, candidate, lease, networks).stream())
                 .findFirst()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "No free subnet for cluster " + topology.name() + ": the engine refused " + ATTEMPTS
@@ -230,49 +234,18 @@ public final class DockerProvisioner implements Provisioner {
         }
     }
 
-    /** The subnets of the engine's networks and of this host's interfaces, each with the name of its user. */
-    private Map<String, String> usedSubnets() {
-        Map<String, String> used = new LinkedHashMap<>();
-        for (Network network : docker().listNetworksCmd().exec()) {
-            if (network.getIpam() != null && network.getIpam().getConfig() != null) {
-                network.getIpam()
-                        .getConfig()
-                        .forEach(range -> used.put(String.valueOf(range.getSubnet()), "network " + network.getName()));
-            }
-        }
-        try {
-            for (NetworkInterface card : NetworkInterface.networkInterfaces().toList()) {
-                for (InterfaceAddress address : card.getInterfaceAddresses()) {
-                    used.putIfAbsent(
-                            address.getAddress().getHostAddress() + "/" + address.getNetworkPrefixLength(),
-                            "host interface " + card.getName());
-                }
-            }
-        } catch (SocketException e) {
-            // The interfaces are unknown. The engine refuses a subnet that overlaps.
-        }
-        return used;
-    }
-
-    private static Optional<String> usedBy(Subnet wanted, Map<String, String> used) {
-        return used.entrySet().stream()
-                .filter(entry -> wanted.overlaps(entry.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst();
-    }
-
     /** Creates the network, which reserves the cluster's name. Empty if the engine refuses the subnet because it overlaps another. */
-    private Optional<Addresses> createNetwork(Topology topology, Subnet subnet, Lease lease) {
+    private Optional<Addresses> createNetwork(Topology topology, Subnet subnet, Lease lease, EngineNetworks others) {
         Addresses addresses = Addresses.assign(topology, subnet);
         Map<String, String> labels = labels(topology.name(), lease);
         labels.put(Labels.TOPOLOGY, TopologyText.write(topology, addresses));
         var range = new Network.Ipam.Config().withSubnet(subnet.toString()).withGateway(subnet.gateway());
         try {
-            HostPorts.NONE.reserve(topology, () -> HostPorts.reserved(docker()), ports -> {
+            HostPorts.NONE.reserve(connected(), others.isNear(), topology, ports -> {
                 labels.put(Labels.PORTS, ports.label());
                 docker().createNetworkCmd()
                         .withName(topology.name())
-                        .withDriver("bridge")
+                        .withDriver("bridge").withOptions(others.options())
                         .withCheckDuplicate(true)
                         .withIpam(new Network.Ipam().withConfig(range))
                         .withLabels(labels)
@@ -366,28 +339,47 @@ public final class DockerProvisioner implements Provisioner {
             Function<NodeSpec, List<MachineFile>> files,
             Consumer<NodeSpec> started) {
         List<String> withheld = preflight().withheldCapabilities();
-        HostPorts ports = ClusterResources.find(docker(), topology.name()).ports();
-        // Servers come first, so that they elect a leader while clients are created. If this fails, it throws once no
-        // call is in progress any more, so that a removal finds all containers.
-        Waiting.uninterruptibly(() -> Parallel.forEach(PARALLEL, topology.nodes(), node -> {
+        ClusterResources reserved = ClusterResources.find(docker(), topology.name());
+        HostPorts ports = reserved.portsToPublish();
+        List<Runnable> starts = new ArrayList<>();
+        if (ports.byTarget().isEmpty() && !reserved.networks().isEmpty()) {
+            starts.add(() -> startRelay(reserved, topology));
+        }
+        // Servers come first, so that they elect a leader while clients are created.
+        topology.nodes().forEach(node -> starts.add(() -> {
             Map<String, String> labels = Labels.ofNode(labels(topology.name(), lease), node);
             var container = new MachineContainer(docker(), topology, node, addresses.of(node), ports, labels);
             container.create(withheld);
             container.start(files);
             started.accept(node);
         }));
-        ClusterResources created = ClusterResources.find(docker(), topology.name());
+        // If this fails, it throws once no call is in progress any more, so that a removal finds all containers.
+        Waiting.uninterruptibly(() -> Parallel.forEach(PARALLEL, starts, Runnable::run));
+ClusterResources created = ClusterResources.find(docker(), topology.name());
         if (created.count() == 0) {
             throw new EnvironmentUnusableException(
                     "The machines of cluster " + topology.name() + " disappeared while they were starting.",
                     "Another process removes containers here, perhaps nonet sweep; stop it and launch again.");
         }
-        return created.machines(docker(), topology, addresses);
+        return created.machines(connected(), topology, addresses);
+    }
+
+    private void startRelay(ClusterResources reserved, Topology topology) {
+        RelayContainer relay = connected().access(reserved).relay;
+        try {
+            relay.create(reserved, MachineImage.name(topology.versions(topology.nodes().getFirst())));
+        } catch (DockerException e) {
+            throw new EnvironmentUnusableException(
+                    "The engine cannot create a container for cluster " + topology.name() + ": " + String.valueOf(e.getMessage()).strip(),
+                    "Check the engine's log, and its free disk space.",
+                    e);
+        }
+        var _ = relay.connect();
     }
 
     @Override
     public Optional<NodeProvisioner> nodes() {
-        return Optional.of(new DockerNodes(docker(), this::preflight));
+        return Optional.of(new DockerNodes(connected(), this::preflight));
     }
 
     @Override
@@ -405,19 +397,20 @@ public final class DockerProvisioner implements Provisioner {
     @Override
     public Optional<ProvisionedCluster> find(String cluster) {
         ClusterResources resources = ClusterResources.find(docker(), cluster);
-        return resources.count() == 0 ? Optional.empty() : Optional.of(resources.toCluster(docker()));
+        return resources.count() == 0 ? Optional.empty() : Optional.of(resources.toCluster(connected()));
     }
 
     @Override
     public List<ProvisionedCluster> list() {
         return ClusterResources.findAll(docker()).stream()
-                .map(resources -> resources.toCluster(docker()))
+                .map(resources -> resources.toCluster(connected()))
                 .toList();
     }
 
     @Override
     public int destroy(String cluster) {
-        return ClusterResources.destroy(docker(), cluster);
+        connected().leave(ClusterResources.find(docker(), cluster));
+ return ClusterResources.destroy(docker(), cluster);
     }
 
     /** Checks all that a cluster of this topology needs. If this process cannot check the kernel, a temporary container does. */
@@ -465,7 +458,7 @@ public final class DockerProvisioner implements Provisioner {
      * @throws EnvironmentUnusableException if there is no such image, or it does not start
      */
     public LoneMachine loneMachine(Versions versions) {
-        return LoneMachine.start(docker(), versions);
+        return LoneMachine.start(connected(), versions);
     }
 
     @Override
@@ -527,12 +520,16 @@ public final class DockerProvisioner implements Provisioner {
         return new Preflight(docker(), connection(), Path.of("/"));
     }
 
-    /** The client; connects at the first call. */
-    private synchronized DockerClient docker() {
-        if (client == null) {
-            client = connection().connect();
+    private DockerClient docker() {
+        return connected().docker;
+    }
+
+    /** Connects at the first call. */
+    private synchronized Engine connected() {
+        if (engine == null) {
+            engine = new Engine(connection(), connection().connect());
         }
-        return client;
+        return engine;
     }
 
     private EngineConnection connection() {

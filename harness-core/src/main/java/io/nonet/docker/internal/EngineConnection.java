@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import java.util.concurrent.atomic.AtomicReference;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -211,14 +212,22 @@ public final class EngineConnection {
                         "Put " + String.join(", ", TLS_FILES) + " there, or set DOCKER_CERT_PATH to their folder.");
             }
         }
-        return new LocalDirectorySSLConfig(folder.toString());
+        // docker-java reads the files at each call, and each of Nonet's streams needs a context.
+        SSLConfig files = new LocalDirectorySSLConfig(folder.toString());
+        AtomicReference<@Nullable SSLContext> context = new AtomicReference<>();
+        return () -> {
+            if (context.get() == null) {
+                context.set(files.getSSLContext());
+            }
+            return context.get();
+        };
     }
 
     private static EnvironmentUnusableException invalid(String host, String source, @Nullable Throwable cause) {
         return new EnvironmentUnusableException(
                 source + " names the engine " + host + "; expected unix:///PATH or tcp://HOST:PORT.",
                 host.startsWith("ssh://")
-                        ? "Run Nonet on that host: the nodes' ports are published there, not here."
+                        ? "Forward its socket with ssh -N -L /tmp/docker.sock:/var/run/docker.sock HOST, and set DOCKER_HOST=unix:///tmp/docker.sock."
                         : "Correct it, or choose another engine: docker context ls lists them.",
                 cause);
     }
@@ -311,7 +320,16 @@ public final class EngineConnection {
                 .responseTimeout(silence)
                 .maxConnections(64)
                 .build();
-        return new EngineHttpClient(http, host);
+        return new EngineHttpClient(http, host, tls);
+    }
+
+    /**
+     * Returns once the engine answers.
+     *
+     * @throws EnvironmentUnusableException if it is lost, or has stalled
+     */
+    void requireAnswer() {
+        EngineHttpClient.requireAnswer(host, tls);
     }
 
     /** Whether the engine is on this host. Always true for a socket, even if it is forwarded from another host. */
@@ -345,50 +363,5 @@ public final class EngineConnection {
     @Override
     public String toString() {
         return source.equals(host.getPath()) ? source : host + " (" + source + ")";
-    }
-
-    /**
-     * Throws {@link EnvironmentUnusableException} if the engine does not answer; docker-java has no exception type for this.
-     *
-     * <p>If the calling thread was interrupted, it passes on the original exception: the engine may be fine.
-     */
-    record EngineHttpClient(DockerHttpClient http, URI host) implements DockerHttpClient {
-        @Override
-        public Response execute(Request request) {
-            try {
-                // Otherwise the engine compresses the files of a container, which takes ten times as long as sending
-                // them.
-                return http.execute(Request.builder()
-                        .from(request)
-                        .putHeader("Accept-Encoding", "identity")
-                        .build());
-            } catch (RuntimeException e) {
-                if (e.getCause() instanceof IOException noAnswer
-                        && !Thread.currentThread().isInterrupted()) {
-                    throw notAnswered(request, noAnswer);
-                }
-                throw e;
-            }
-        }
-
-        private EnvironmentUnusableException notAnswered(Request request, IOException noAnswer) {
-            String call = request.method() + " " + request.path();
-            return noAnswer instanceof SocketTimeoutException
-                    ? new EnvironmentUnusableException(
-                            "The engine at " + host + " did not answer " + call + " in time (" + noAnswer.getMessage()
-                                    + ").",
-                            "Check why it is busy. Once it answers, nonet sweep removes the leftovers of a launch.",
-                            noAnswer)
-                    : new EnvironmentUnusableException(
-                            "The engine at " + host + " does not answer " + call + " (" + noAnswer + ").",
-                            "Start it again (systemctl start docker, or dockerd); its log says why it stopped. Then nonet sweep"
-                                    + " removes the leftovers of a launch.",
-                            noAnswer);
-        }
-
-        @Override
-        public void close() throws IOException {
-            http.close();
-        }
     }
 }

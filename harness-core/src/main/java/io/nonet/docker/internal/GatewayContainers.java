@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import io.nonet.stream.internal.Streams;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.dockerjava.api.DockerClient;
@@ -42,15 +43,11 @@ import java.util.stream.Stream;
 import org.apache.tools.tar.TarInputStream;
 
 /**
- * The {@link Gateways} of a cluster on Docker. Each is a container that runs {@code gateway.pl}, and talks to this process through the
+ * The {@link Gateways} of a cluster on Docker. Each is a container that runs {@code streams.pl}, and talks to this process through the
  * engine's API. So it needs no route to the host, which Docker Desktop and a listener on 127.0.0.1 do not offer.
  */
-record GatewayContainers(DockerClient docker, Topology topology) {
+record GatewayContainers(Engine engine, Topology topology) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    /** Containers often start with a limit of 1024 open files. {@code $0} is the script, {@code $1} its port. */
-    private static final String START =
-            "ulimit -n 65536 2>/dev/null || ulimit -n $(ulimit -Hn); exec perl -e \"$0\" 0.0.0.0 \"$1\"";
 
     /** A node loads this file at each start of its service {@code link}. */
     private static final String RULES = "/etc/nonet/link/rules.nft";
@@ -71,24 +68,22 @@ record GatewayContainers(DockerClient docker, Topology topology) {
             """.formatted(Links.STARTED, MARK);
 
     Gateway open(String name, int port, Gateways.Target target) {
-        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
         String address = freeAddress(resources);
         // An interrupt would leave a container whose id is unknown.
-        String id = Waiting.uninterruptibly(() -> create(name, address, port));
-        Queue<String> errors = new ConcurrentLinkedQueue<>();
+        String id = Waiting.uninterruptibly(() -> create(name, address));
         boolean isOpen = false;
         try {
-            docker.startContainerCmd(id).exec();
-            GatewayTunnel tunnel = attach(id, name, target, errors);
-            tunnel.listen(machines(resources).get(0).hostSpeed().stretch(LIMIT));
+            Streams streams = new ContainerLink(engine.connection, containerName(name), new AttachTransport(engine, id)).connect();
+            GatewayTunnel tunnel = GatewayTunnel.open(name, streams, "0.0.0.0", port, target);
             admit();
-            isOpen = true;
+isOpen = true;
             return new Gateway(address, tunnel::isOpen, tunnel::sinceFirstRefusal);
         } catch (IOException | DockerException e) {
-            throw failed(name, (e.getMessage() + " " + String.join("", errors)).strip(), e);
+            throw failed(name, String.valueOf(e.getMessage()).strip(), e);
         } finally {
             if (!isOpen) {
-                Removal.ofContainer(docker, id);
+                Removal.ofContainer(engine.docker, id);
             }
         }
     }
@@ -108,25 +103,16 @@ record GatewayContainers(DockerClient docker, Topology topology) {
                         "Set a larger subnet: in the topology file, or expose fewer services."));
     }
 
-    private String create(String name, String address, int port) {
-        try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.name(topology.versions()))) {
+    private String create(String name, String address) {
+        try (CreateContainerCmd create = engine.docker.createContainerCmd(MachineImage.name(topology.versions()))) {
+            AttachTransport.prepare(create, HostConfig.newHostConfig()
+                    .withNetworkMode(topology.name())
+                    .withCapDrop(Capability.ALL)
+                    .withCapAdd(Capability.NET_BIND_SERVICE));
             return create.withName(containerName(name))
                     .withLabels(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address))
-                    .withEntrypoint("sh", "-c", START, GatewayTunnel.SCRIPT, Integer.toString(port))
-                    .withCmd()
                     .withIpv4Address(address)
-                    // Its input ends with this process, and then the engine removes it.
-                    .withStdinOpen(true)
-                    .withStdInOnce(true)
-                    .withAttachStdin(true)
-                    .withHostConfig(HostConfig.newHostConfig()
-                            .withNetworkMode(topology.name())
-                            .withAutoRemove(true)
-                            .withCapDrop(Capability.ALL)
-                            .withCapAdd(Capability.NET_BIND_SERVICE)
-                            // Its output is the traffic.
-                            .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE)))
-                    .exec()
+.exec()
                     .getId();
         } catch (ConflictException e) {
             throw new IllegalArgumentException(
@@ -139,43 +125,12 @@ record GatewayContainers(DockerClient docker, Topology topology) {
         }
     }
 
-    private GatewayTunnel attach(String id, String name, Gateways.Target target, Queue<String> errors)
-            throws IOException {
-        Pipe pipe = Pipe.open();
-        GatewayTunnel tunnel = new GatewayTunnel(name, Channels.newOutputStream(pipe.sink()), target);
-        docker.attachContainerCmd(id)
-                .withStdIn(tunnel.input(pipe))
-                .withStdOut(true)
-                .withStdErr(true)
-                .withFollowStream(true)
-                .exec(new ResultCallback.Adapter<Frame>() {
-                    @Override
-                    public void onNext(Frame frame) {
-                        if (frame.getStreamType() == StreamType.STDERR) {
-                            errors.add(new String(frame.getPayload(), UTF_8));
-                        } else {
-                            tunnel.receive(frame.getPayload());
-                        }
-                    }
-
-                    @Override
-                    public void close() throws IOException {
-                        Pipe.SourceChannel source = pipe.source();
-                        try (source;
-                                tunnel) {
-                            super.close();
-                        }
-                    }
-                });
-        return tunnel;
-    }
-
     /** Lets the nodes connect to the gateways that exist, and to no former ones. */
     private void admit() {
         if (!Egress.isFiltered(topology)) {
             return;
         }
-        ClusterResources resources = ClusterResources.find(docker, topology.name());
+        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
         String lines = admissions(resources);
         Parallel.forEach(machines(resources), machine -> {
             if (machine.isUp()) {
@@ -212,7 +167,7 @@ record GatewayContainers(DockerClient docker, Topology topology) {
     private String unmarkedRules(Machine machine) {
         String id = ((InContainer) machine).id();
         try (var archive =
-                new TarInputStream(docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
+                new TarInputStream(engine.docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
             archive.getNextEntry();
             return new String(archive.readAllBytes(), UTF_8)
                     .lines()
@@ -225,13 +180,13 @@ record GatewayContainers(DockerClient docker, Topology topology) {
 
     void removeAll() {
         Parallel.forEach(
-                gateways(ClusterResources.find(docker, topology.name())).toList(),
-                gateway -> Removal.ofContainer(docker, gateway.getId()));
+                gateways(ClusterResources.find(engine.docker, topology.name())).toList(),
+                gateway -> Removal.ofContainer(engine.docker, gateway.getId()));
         admit();
     }
 
     private List<Machine> machines(ClusterResources resources) {
-        return resources.machines(docker, topology, resources.addresses().orElseThrow());
+        return resources.machines(engine, topology, resources.addresses().orElseThrow());
     }
 
     private static Stream<Container> gateways(ClusterResources resources) {

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The ports of the host on which a cluster's nodes are published. Nonet chooses them and keeps them in a label, because the engine would
+ * The ports of the host on which the nodes of a kept cluster are published. Nonet chooses them and keeps them in a label, because the engine would
  * choose others at each start of a container, and the user's application would go on calling the old ones.
  *
  * @param byTarget by the node and its own port, such as {@code consul-0:8501}; empty for a cluster of an earlier release
@@ -53,12 +53,12 @@ record HostPorts(Map<String, Integer> byTarget) {
         return byTarget.entrySet().stream().map(Object::toString).sorted().collect(Collectors.joining(" "));
     }
 
-    /** The ports of a node that the host reaches, through loopback only. */
-    static List<Integer> published(Topology topology, NodeSpec node) {
+    /** The ports of a node that the host reaches. */
+ static List<Integer> apis(Topology topology, NodeSpec node) {
         return Components.apis(topology, node).stream().map(Port::number).toList();
     }
 
-    /** Empty if the engine chooses it. */
+    /** Empty if it is not published, or the engine chooses it. */
     Optional<Integer> find(NodeSpec node, int port) {
         return Optional.ofNullable(byTarget.get(target(node, port)));
     }
@@ -73,7 +73,7 @@ record HostPorts(Map<String, Integer> byTarget) {
     }
 
     /** Returns the ports of all clusters of the engine, whether they run or not. */
-    static Set<Integer> reserved(DockerClient docker) {
+    private static Set<Integer> reserved(DockerClient docker) {
         List<String> label = List.of(Labels.PORTS);
         return Stream.concat(
                         docker.listNetworksCmd().withFilter("label", label).exec().stream()
@@ -89,17 +89,33 @@ record HostPorts(Map<String, Integer> byTarget) {
     }
 
     /**
+     * Works like the other overload, with the ports of an engine's clusters.
+     *
+     * @param isNear whether its ports may be on this computer; if not, none is added
+     */
+    void reserve(Engine engine, boolean isNear, Topology topology, Consumer<HostPorts> save) {
+        if (isNear) {
+            // Clusters of one name on two engines must not be taken for each other.
+            String seed = topology.name() + (engine.connection.isDefaultSocket() ? "" : engine.connection.host);
+            reserve(topology, seed, () -> reserved(engine.docker), save);
+        } else {
+            save.accept(this);
+        }
+    }
+
+    /**
      * Adds free ports for the nodes that have none. They stay bound until they are saved, so that two launches never choose the same.
      *
+     * @param seed decides where the search begins
      * @param reserved reads the ports that are saved
      * @throws EnvironmentUnusableException if too few are free
      */
-    void reserve(Topology topology, Supplier<Set<Integer>> reserved, Consumer<HostPorts> save) {
+    void reserve(Topology topology, String seed, Supplier<Set<Integer>> reserved, Consumer<HostPorts> save) {
         List<String> lacking = topology.nodes().stream()
-                .flatMap(node -> published(topology, node).stream().map(port -> target(node, port)))
+                .flatMap(node -> apis(topology, node).stream().map(port -> target(node, port)))
                 .filter(target -> !byTarget.containsKey(target))
                 .toList();
-        int start = Math.floorMod(topology.name().hashCode() * 31, COUNT);
+        int start = Math.floorMod(seed.hashCode() * 31, COUNT);
         Iterator<Integer> candidates = IntStream.range(0, COUNT)
                 .map(step -> FIRST + (start + step) % COUNT)
                 .iterator();

@@ -213,7 +213,8 @@ public final class ImageStore {
      * @param first keeps its images before all others do
      */
     private static List<Stored> trimAll(Optional<StoreVolume> first, long limit, boolean pretends) {
-        return withEngine(docker -> {
+        return withEngine(engine -> {
+ DockerClient docker = engine.docker;
             Map<StoreVolume, String> folders = new LinkedHashMap<>();
             Stream.concat(first.stream(), StoreVolume.all(docker).stream())
                     .forEach(volume -> folders.put(volume, "/stores/" + volume.name()));
@@ -222,7 +223,7 @@ public final class ImageStore {
             }
             List<Stored> all = new ArrayList<>();
             List<StoreVolume> emptied = new ArrayList<>();
-            try (StoreContainer container = StoreContainer.start(docker, folders)) {
+            try (StoreContainer container = StoreContainer.start(engine, folders)) {
                 folders.forEach((volume, folder) -> {
                     long rest = Math.max(0, limit - bytes(all, State.USED) - bytes(all, State.KEPT));
                     List<Stored> images = new ImageStore(docker, container, volume, folder).trim(rest, pretends);
@@ -257,16 +258,17 @@ public final class ImageStore {
     }
 
     private static <T> T open(StoreVolume volume, Function<ImageStore, T> work) {
-        return withEngine(docker -> {
-            try (StoreContainer container = StoreContainer.start(docker, Map.of(volume, StoreVolume.FOLDER))) {
+        return withEngine(engine -> {
+ DockerClient docker = engine.docker;
+            try (StoreContainer container = StoreContainer.start(engine, Map.of(volume, StoreVolume.FOLDER))) {
                 return work.apply(new ImageStore(docker, container, volume, StoreVolume.FOLDER));
             }
         });
     }
 
-    private static <T> T withEngine(Function<DockerClient, T> work) {
-        try (DockerClient docker = EngineConnection.open()) {
-            return work.apply(docker);
+    private static <T> T withEngine(Function<Engine, T> work) {
+ Engine engine = Engine.connect();
+ try (DockerClient _ = engine.docker) { return work.apply(engine);
         } catch (DockerException | IOException e) {
             throw new MachineException(NAME, String.valueOf(e.getMessage()).strip(), e);
         }

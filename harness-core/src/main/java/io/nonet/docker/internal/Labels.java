@@ -34,6 +34,12 @@ public final class Labels {
     /** On a volume that exists until the cluster is to outlast that process. */
     static final String TEMPORARY = "nonet.temporary";
 
+    /** On the {@link RelayContainer}. */
+    static final String RELAY = "nonet.relay";
+
+    /** On a node that publishes no port. */
+    static final String UNPUBLISHED = "nonet.unpublished";
+
     /** On one of the {@link GatewayContainers}: its address. */
     static final String GATEWAY = "nonet.gateway";
 
@@ -64,7 +70,7 @@ public final class Labels {
     /** The lease in these labels; empty if its owner or its expiry time is missing or invalid. */
     static Optional<Lease> lease(Map<String, String> labels) {
         try {
-            Optional<Owner> owner = Owner.parse(labels.getOrDefault(OWNER, ""));
+            Optional<Owner> owner = Owner.parse(labels.getOrDefault(OWNER, "")).map(found -> found.withMark(labels.getOrDefault(PROCESS, "")));
             return owner.map(found -> new Lease(
                     labels.getOrDefault(RUN, ""),
                     found,

@@ -1,5 +1,9 @@
 package io.nonet.docker.internal;
 
+import java.time.Duration;
+import com.github.dockerjava.api.exception.DockerException;
+import static java.util.Objects.requireNonNull;
+import java.time.OffsetDateTime;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -22,7 +26,7 @@ import org.testcontainers.utility.PathUtils;
 /**
  * Finds the Docker resources and files that killed Nonet processes have left behind. Each of these has the {@linkplain Owner#mark mark} of
  * a process that has certainly ended. Resources that are meant to stay lose their mark, so a missing label or file never leads to a
- * removal.
+ * removal. Nobody here can see a process of another container or host; there the end of a cluster's {@link RelayContainer} tells.
  *
  * @param temporaryFiles the folder for temporary files
  */
@@ -30,7 +34,9 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
     /** A killed process may still have a call under way, and another launch may be removing the same cluster. */
     private static final int ROUNDS = 5;
 
-    /** Costs three calls to the engine if there are none. */
+    private static final Duration LONGEST_WORK = Duration.ofHours(1);
+
+/** Costs three calls to the engine if there are none. */
     List<Leftover> find() {
         List<Leftover> found = new ArrayList<>();
         List<String> clusters = new ArrayList<>();
@@ -43,7 +49,7 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
         }
         for (Container helper : marked.containers()) {
             Map<String, String> labels = helper.getLabels();
-            if (!labels.containsKey(Labels.CLUSTER) && Owner.hasEnded(labels.getOrDefault(Labels.PROCESS, ""))) {
+            if (!labels.containsKey(Labels.CLUSTER) && hasLostItsProcess(helper)) {
                 found.add(new Leftover("a temporary container", () -> Removal.ofContainer(docker, helper.getId())));
             }
         }
@@ -65,13 +71,37 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
         return found;
     }
 
-    private static boolean isAbandoned(ClusterResources cluster) {
+    private boolean hasLostItsProcess(Container helper) {
+        String mark = helper.getLabels().getOrDefault(Labels.PROCESS, "");
+        return Owner.hasEnded(mark) || (Owner.isElsewhere(mark) && hasLongStood(helper));
+    }
+
+    private boolean isAbandoned(ClusterResources cluster) {
         // The network comes before the volume that marks the cluster as temporary, and goes after it.
-        boolean isOnlyANetwork =
-                cluster.containers().isEmpty() && cluster.volumes().isEmpty();
-        return cluster.count() > 0
-                && (isOnlyANetwork || cluster.labels().anyMatch(labels -> labels.containsKey(Labels.TEMPORARY)))
-                && cluster.marks().stream().allMatch(Owner::hasEnded);
+        boolean isOnlyANetwork = cluster.containers().isEmpty() && cluster.volumes().isEmpty();
+        if (cluster.count() == 0 || !(isOnlyANetwork || cluster.isTemporary())) {
+            return false;
+        }
+        if (cluster.marks().stream().allMatch(Owner::hasEnded)) {
+            // Cloned hosts that share an engine cannot tell their marks apart.
+            return cluster.relay().filter(this::hasStreams).isEmpty();
+        }
+        return cluster.marks().stream().allMatch(mark -> Owner.hasEnded(mark) || Owner.isElsewhere(mark))
+                && cluster.relay().filter(relay -> "exited".equals(relay.getState()) || hasLongStood(relay)).isPresent();
+    }
+
+    private boolean hasStreams(Container relay) {
+        try {
+            return "running".equals(relay.getState()) && docker.topContainerCmd(relay.getId()).exec().getProcesses().length > 1;
+        } catch (DockerException e) {
+            return false;
+        }
+    }
+
+    /** Whether it does not run, and is older than any work that needs such a container. By the engine's clock, which may differ from ours. */
+    private boolean hasLongStood(Container container) {
+        return !"running".equals(container.getState())
+                && OffsetDateTime.parse(requireNonNull(docker.infoCmd().exec().getSystemTime())).toEpochSecond() - container.getCreated() > LONGEST_WORK.toSeconds();
     }
 
     private void remove(ClusterResources abandoned) {
@@ -88,6 +118,8 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
                     .filter(Path::isAbsolute)
                     .map(ClusterDirectory::new)
                     .filter(directory -> !directory.hasDroplets())
+                    // In another container, the same path may be that of another cluster.
+                    .filter(directory -> abandoned.marks().stream().allMatch(mark -> !Owner.isElsewhere(mark) || directory.isMarkedBy(mark)))
                     .ifPresent(ClusterDirectory::delete);
             try {
                 now.removeAll(docker);

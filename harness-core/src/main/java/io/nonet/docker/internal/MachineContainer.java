@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.github.dockerjava.api.DockerClient;
@@ -85,10 +86,11 @@ record MachineContainer(
                             .withName(volume)
                             .withLabels(labels)
                             .exec());
-            create.withName(name())
-                    .withHostName(node.name())
-                    .withIpv4Address(address)
-                    .withLabels(labels)
+            Map<String, String> own = new HashMap<>(labels);
+            if (published().isEmpty()) {
+                own.put(Labels.UNPUBLISHED, "true");
+            }
+            create.withName(name()) .withHostName(node.name()) .withIpv4Address(address) .withLabels(own)
                     .withExposedPorts(published())
                     // Its files come this way, once; see start.
                     .withStdinOpen(true)
@@ -131,7 +133,7 @@ record MachineContainer(
     }
 
     private List<ExposedPort> published() {
-        return HostPorts.published(topology, node).stream()
+        return HostPorts.apis(topology, node).stream().filter(port -> ports.find(node, port).isPresent())
                 .map(ExposedPort::tcp)
                 .toList();
     }
@@ -141,12 +143,8 @@ record MachineContainer(
                 .withNetworkMode(topology.name())
                 .withPortBindings(published().stream()
                         .map(port -> new PortBinding(
-                                new Ports.Binding(
-                                        "127.0.0.1",
-                                        ports.find(node, port.getPort())
-                                                .map(String::valueOf)
-                                                .orElse(null)),
-                                port))
+                                Ports.Binding.bindIpAndPort("127.0.0.1", ports.find(node, port.getPort()).orElseThrow()),
+port))
                         .toList())
                 .withSysctls(SYSCTLS)
                 .withTmpFs(SHARED_MEMORY)

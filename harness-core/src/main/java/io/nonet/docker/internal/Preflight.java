@@ -102,7 +102,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         boolean hasClients = !topology.nomadClients().isEmpty();
         boolean needsOverlay = !topology.nomadClients(Driver.DOCKER).isEmpty();
         Stream<Requirement> ofEngine =
-                Stream.of(image(topology), engineType(engine, hasClients), ports(), controlGroups(engine, hasClients));
+                Stream.of(image(topology), engineType(engine, hasClients),  controlGroups(engine, hasClients));
         Stream<Requirement> ofHost = engineProcess()
                 .map(process ->
                         Stream.of(kernel(engine, needsOverlay), capabilities(topology, process), diskSpace(engine)))
@@ -236,27 +236,13 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                 subject, remapped ? "Docker with userns-remap, which Nonet turns off for its nodes" : "Docker");
     }
 
-    /** Checks that this process can connect to the nodes' ports, which are published on the loopback address of the engine's host. */
-    private Requirement ports() {
-        String subject = "published ports";
-        if (!connection.isOfThisHost()) {
-            return Requirement.missing(
-                    subject,
-                    "The engine at " + connection
-                            + " is not on this host: the nodes' ports are published there, on its loopback"
-                            + " address, and cannot be reached from here.",
-                    "Use an engine of this host. GitLab's service docker:dind is a container of its own: run the job with a"
-                            + " shell executor, or have the runner mount /var/run/docker.sock and use network_mode host.");
-        }
+    /**
+     * Whether the ports that the engine publishes may be on this process's loopback address. They are not if the engine is on another host, or
+     * outside this process's container.
+     */
+    boolean mayShareLoopback() {
         // The engine may run in the same container.
-        return CONTAINER_FILES.stream().anyMatch(file -> Files.exists(root.resolve(file))) && !seesBridge()
-                ? Requirement.missing(
-                        subject,
-                        "Nonet runs in a container, and the engine at " + connection
-                                + " outside it: the nodes' ports are"
-                                + " published on that host's loopback address, and cannot be reached from here.",
-                        "Start this container with --network host, or run Nonet on the host itself.")
-                : Requirement.met(subject, "on this host's loopback address");
+        return connection.isOfThisHost() && (CONTAINER_FILES.stream().noneMatch(file -> Files.exists(root.resolve(file))) || seesBridge());
     }
 
     /** Whether this process sees the engine's bridge as a network interface, because both share a network namespace. */

@@ -1,5 +1,10 @@
 package io.nonet.docker.internal;
 
+import java.net.InetSocketAddress;
+import io.nonet.cluster.internal.Owner;
+import org.awaitility.core.TerminalFailureException;
+import io.nonet.stream.internal.RemoteSockets;
+import com.github.dockerjava.api.model.Info;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -37,7 +42,7 @@ import org.testcontainers.utility.TestcontainersConfiguration;
  * Testcontainers' helper Ryuk, which removes the clusters of test runs that were killed.
  *
  * <p>Testcontainers cannot start it for Nonet: it does not follow Docker contexts, so it would find no engine, or watch another one. Its
- * settings for Ryuk and for the names of images apply.
+ * settings for Ryuk and for the names of images apply. Ryuk publishes no port: a container that shares its network connects to it.
  */
 final class Ryuk {
     private static final String DISABLED = "TESTCONTAINERS_RYUK_DISABLED";
@@ -50,59 +55,82 @@ final class Ryuk {
     /** The time limit for pulling the image of about 10 MB, and again for Ryuk's start, which takes a second. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    /** The connection to Ryuk, which begins to remove once it is closed. So it stays open until this process ends. */
-    private static @Nullable Socket lifeline;
+    /** Ryuk begins to remove when it has had no connection for so long. */
+ private static final Duration TO_RECONNECT = Duration.ofSeconds(10);
 
-    private Ryuk() {}
+ private static boolean isStarted;
 
-    /**
-     * Starts Ryuk once in this process, unless Testcontainers' variable turns it off.
-     *
-     * @return the labels of everything that Ryuk is to remove when this process has ended
-     * @throws EnvironmentUnusableException if Ryuk cannot be started
-     */
-    static synchronized Map<String, String> start() {
-        if (lifeline == null && !Boolean.parseBoolean(System.getenv(DISABLED))) {
-            lifeline = start(EngineConnection.find());
-        }
+private Ryuk() {}
+
+    /** The labels of everything that Ryuk is to remove when this process has ended. */
+    static Map<String, String> labels() {
         Map<String, String> labels = new HashMap<>(DockerClientFactory.DEFAULT_LABELS);
         labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
         return labels;
     }
 
-    private static Socket start(EngineConnection engine) {
-        DockerClient docker = engine.connect();
-        String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
+    /**
+     * Starts Ryuk once in this process, unless Testcontainers' variable turns it off.
+     *
+     * @throws EnvironmentUnusableException if Ryuk cannot be started
+     */
+    static synchronized void start(Engine engine, String machineImage) {
+        if (!isStarted && !Boolean.parseBoolean(System.getenv(DISABLED))) {
+            run(engine, machineImage);
+            isStarted = true;
+        }
+    }
+
+    private static void run(Engine engine, String machineImage) {
+        DockerClient docker = engine.docker;
+String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
         String image = ImageNameSubstitutor.instance().apply(IMAGE).asCanonicalNameString();
         try {
             docker.inspectImageCmd(image).exec();
         } catch (NotFoundException e) {
-            pull(engine, image);
+            pull(engine.connection, image);
         }
         try (CreateContainerCmd create = docker.createContainerCmd(image)) {
-            boolean sameKernel = System.getProperty("os.version", "")
-                    .equals(docker.infoCmd().exec().getKernelVersion());
-            String socket = socketToMount(engine.host, sameKernel, System.getenv());
-            create.withName(name)
+            Info info = docker.infoCmd().exec();
+            boolean isSameHost = System.getProperty("os.version", "").equals(info.getKernelVersion()) && Owner.current().host().equals(info.getName());
+            String socket = socketToMount(engine.connection.host, isSameHost, System.getenv());
+create.withName(name)
                     .withLabels(DockerClientFactory.DEFAULT_LABELS)
-                    .withExposedPorts(ExposedPort.tcp(PORT))
+                    
                     .withHostConfig(HostConfig.newHostConfig()
                             .withAutoRemove(true)
                             .withPrivileged(
                                     TestcontainersConfiguration.getInstance().isRyukPrivileged())
                             .withUsernsMode("host")
-                            .withBinds(new Bind(socket, new Volume(USUAL_SOCKET)))
-                            .withPortBindings(
-                                    new PortBinding(Ports.Binding.bindIp("127.0.0.1"), ExposedPort.tcp(PORT))))
+                            .withBinds(new Bind(socket, new Volume(USUAL_SOCKET))).withNetworkMode("none"))
                     .exec();
             docker.startContainerCmd(name).exec();
-            return Waiting.await("an answer of Ryuk")
-                    .atMost(LIMIT)
-                    .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() -> register(port(docker, name)), Socket::isConnected);
-        } catch (DockerException | ConditionTimeoutException e) {
-            Removal.ofContainer(docker, name);
+            hold(engine, machineImage, name);
+        } catch (DockerException | ConditionTimeoutException | TerminalFailureException | IOException e) {
+Removal.ofContainer(docker, name);
             throw notStarted(String.valueOf(e.getMessage()).strip(), e);
+        }
+    }
+
+    /** Keeps a connection to Ryuk open until this process ends. */
+    private static void hold(Engine engine, String machineImage, String ryuk) throws IOException {
+        HostConfig beside = HostConfig.newHostConfig().withNetworkMode("container:" + ryuk).withUsernsMode("host");
+        ContainerLink link = CommandContainer.start(engine, "the connection to Ryuk", machineImage, beside).link();
+        RemoteSockets sockets = new RemoteSockets(_ -> link.current());
+        Waiting.await("an answer of Ryuk")
+                .pollInterval(Duration.ofMillis(20))
+                .atMost(LIMIT)
+                .failFast(() -> link.current().isEmpty())
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> register(sockets.create(Duration.ZERO), PORT));
+        link.connect().atEnd(() -> Thread.startVirtualThread(() -> holdAgain(engine, machineImage, ryuk)));
+    }
+
+    private static void holdAgain(Engine engine, String machineImage, String ryuk) {
+        try {
+            Waiting.await("a new connection to Ryuk").atMost(TO_RECONNECT).ignoreExceptions().untilAsserted(() -> hold(engine, machineImage, ryuk));
+        } catch (ConditionTimeoutException expected) {
+            // The engine is lost, or this process is ending. Ryuk does its work then.
         }
     }
 
@@ -131,40 +159,30 @@ final class Ryuk {
     }
 
     /**
-     * The path of the engine's socket as the engine sees it. An engine in a virtual machine, such as Colima's, does not see the socket
-     * that is forwarded to this host.
+     * The path of the engine's socket as the engine sees it. An engine elsewhere, such as Colima's or one outside this container, does not
+     * see the socket that is forwarded to here.
      */
-    static String socketToMount(URI engine, boolean sameKernel, Map<String, String> environment) {
+    static String socketToMount(URI engine, boolean isSameHost, Map<String, String> environment) {
         String chosen = environment.getOrDefault(SOCKET_OVERRIDE, "");
         if (!chosen.isBlank()) {
             return chosen;
         }
-        return sameKernel && "unix".equals(engine.getScheme()) ? requireNonNull(engine.getPath()) : USUAL_SOCKET;
+        return isSameHost && "unix".equals(engine.getScheme()) ? requireNonNull(engine.getPath()) : USUAL_SOCKET;
     }
 
-    /** @throws DockerException if Ryuk has exited */
-    private static int port(DockerClient docker, String name) throws IOException {
-        Integer port =
-                DockerMachine.ports(docker.inspectContainerCmd(name).exec()).get(PORT);
-        if (port == null) {
-            throw new IOException("its port is not published");
-        }
-        return port;
-    }
-
-    /** Tells Ryuk what to remove, and returns the open connection once Ryuk has acknowledged it. */
-    static Socket register(int port) throws IOException {
-        String filter = "label=" + DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL + "%3D"
+    /** Connects a socket, tells Ryuk what to remove, and leaves the socket open once Ryuk has acknowledged it. */
+ static void register(Socket socket, int port) throws IOException {
+String filter = "label=" + DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL + "%3D"
                 + DockerClientFactory.SESSION_ID + "\n";
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         try {
+ socket.connect(new InetSocketAddress("127.0.0.1", port));
             socket.setSoTimeout(10_000);
             socket.getOutputStream().write(filter.getBytes(UTF_8));
             String answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
             if (!"ACK".equals(answer)) {
                 throw new IOException("expected ACK, found " + requireNonNullElse(answer, "no answer"));
             }
-            return socket;
+            
         } catch (IOException e) {
             socket.close();
             throw e;

@@ -1,5 +1,7 @@
 package io.nonet.docker.internal;
 
+import java.net.Socket;
+import io.nonet.stream.internal.RemoteSockets;
 import static java.util.Objects.requireNonNull;
 
 import com.github.dockerjava.api.DockerClient;
@@ -54,6 +56,9 @@ public final class SideContainer implements AutoCloseable {
     private final String name;
     private final String id;
 
+    /** Empty for a container that is not on the cluster's network. */
+    private Optional<ClusterAccess> access = Optional.empty();
+
     private SideContainer(DockerClient docker, String name, String id) {
         this.docker = docker;
         this.name = name;
@@ -66,48 +71,52 @@ public final class SideContainer implements AutoCloseable {
      * @param name the container's name, unique in the cluster
      * @param files written before the command starts
      * @param command the program and its arguments, run as root without a shell
-     * @param ports to publish on the host's loopback interface
+     * @param ports on which it listens; see {@link #address}
      * @throws EnvironmentUnusableException if the cluster's provider does not support sidecar containers, the container cannot be started,
      *     or a port does not accept connections within 30 s
      */
     public static SideContainer start(
             Cluster cluster, String name, List<MachineFile> files, List<String> command, int... ports) {
-        ClusterParts.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
-        List<PortBinding> bindings = Arrays.stream(ports)
-                .mapToObj(port -> new PortBinding(Ports.Binding.bindIp(LOOPBACK), ExposedPort.tcp(port)))
-                .toList();
-        var host = HostConfig.newHostConfig().withNetworkMode(cluster.name()).withPortBindings(bindings);
         String image = MachineImage.name(cluster.topology().versions());
+        return start(cluster, name, image, files, command, HostConfig.newHostConfig(), ports);
+    }
+
+    private static SideContainer start(
+            Cluster cluster, String name, String image, List<MachineFile> files, List<String> command, HostConfig host, int... ports) {
+        ClusterParts.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
+        DockerMachine node = (DockerMachine) Machine.all(cluster).getFirst();
         SideContainer container = create(
-                EngineConnection.open(),
+                node.docker(),
                 cluster.name(),
                 name,
                 image,
                 creating -> creating.withHostName(name)
                         .withEntrypoint(command)
                         .withCmd()
-                        .withExposedPorts(
-                                Arrays.stream(ports).mapToObj(ExposedPort::tcp).toList())
-                        .withHostConfig(host));
-        container.startWith(
-                files,
-                FileArchive.ROOT,
-                () -> Arrays.stream(ports)
-                        .mapToObj(port -> URI.create("tcp://" + LOOPBACK + ":"
-                                + container.address(port).getPort()))
-                        .allMatch(Listening::at));
+                        .withHostConfig(host.withNetworkMode(cluster.name())));
+        container.access = Optional.of(node.access());
+        container.startWith(files, FileArchive.ROOT, () -> Arrays.stream(ports).allMatch(container::accepts));
         return container;
     }
 
+    private boolean accepts(int port) {
+        try (RemoteSockets sockets = new RemoteSockets(_ -> access.orElseThrow().relay.connect());
+                Socket socket = sockets.create(Duration.ZERO)) {
+            socket.connect(new InetSocketAddress(networkAddress(), port));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /**
-     * Starts a container that opens connections only to the nodes and itself, and looks up no names, whatever a job tells its program. It publishes no port.
+     * Starts a container that opens connections only to the nodes and itself, and looks up no names, whatever a job tells its program. 
      *
      * @param image one on top of the machine image; empty for that itself
      * @throws EnvironmentUnusableException as {@link #start} does
      */
     public static SideContainer startConfined(
             Cluster cluster, String name, Optional<String> image, List<MachineFile> files, List<String> command) {
-        ClusterParts.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
         String nodes = Machine.all(cluster).stream().map(Machine::address).collect(Collectors.joining(", "));
         List<String> confined = new ArrayList<>(List.of(
                 "sh",
@@ -116,20 +125,8 @@ public final class SideContainer implements AutoCloseable {
                 "table inet nonet { chain out { type filter hook output priority 0; ct direction reply accept; ip daddr { 127.0.0.1, "
                         + nodes + " } accept; reject; }; }"));
         confined.addAll(command);
-        var host = HostConfig.newHostConfig()
-                .withNetworkMode(cluster.name())
-                .withCapAdd(com.github.dockerjava.api.model.Capability.NET_ADMIN);
-        SideContainer container = create(
-                EngineConnection.open(),
-                cluster.name(),
-                name,
-                image.orElse(MachineImage.name(cluster.topology().versions())),
-                creating -> creating.withHostName(name)
-                        .withEntrypoint(confined)
-                        .withCmd()
-                        .withHostConfig(host));
-        container.startWith(files, FileArchive.ROOT, () -> true);
-        return container;
+        var host = HostConfig.newHostConfig().withCapAdd(com.github.dockerjava.api.model.Capability.NET_ADMIN);
+        return start(cluster, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
     }
 
     /** Returns its address on the cluster's network. */
@@ -203,14 +200,10 @@ public final class SideContainer implements AutoCloseable {
                 docker.inspectContainerCmd(id).exec().getState().getRunning());
     }
 
-    /** The host's address for one of the published ports. */
+    /** The address on this computer that leads to one of its ports, until it is closed. */
     public InetSocketAddress address(int port) {
-        Integer published =
-                DockerMachine.ports(docker.inspectContainerCmd(id).exec()).get(port);
-        if (published == null) {
-            throw failed(name, "port " + port + " is not published; its output: " + log(), null);
-        }
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), published);
+        access.orElseThrow().follow(id, id, networkAddress());
+        return new InetSocketAddress(LOOPBACK, access.orElseThrow().port(id, port));
     }
 
     /** The host name for connections from the cluster's machines, to any port. */
@@ -248,13 +241,15 @@ public final class SideContainer implements AutoCloseable {
             docker.stopContainerCmd(id).withTimeout((int) limit.toSeconds()).exec();
         } catch (NotModifiedException e) {
             // The command has already ended.
-        }
+ }
+ access.ifPresent(own -> own.disconnect(id));
         return requireNonNull(docker.inspectContainerCmd(id).exec().getState().getExitCodeLong(), "exit code");
     }
 
     /** Kills and removes the container. Safe to repeat, and on an interrupted thread. */
     @Override
     public void close() {
+ access.ifPresent(own -> own.forget(id));
         Removal.ofContainer(docker, id);
     }
 

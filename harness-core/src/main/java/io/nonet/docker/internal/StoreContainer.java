@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import com.github.dockerjava.api.model.HostConfig;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.dockerjava.api.DockerClient;
@@ -33,44 +34,31 @@ final class StoreContainer implements AutoCloseable {
     static final String SCRIPT = Resources.text(StoreContainer.class, "image-store.pl");
 
     private final DockerClient docker;
-    private final TemporaryContainer container;
-    private final CommandChannel channel;
+    private final CommandContainer container;
 
-    private StoreContainer(DockerClient docker, TemporaryContainer container, CommandChannel channel) {
+    private StoreContainer(DockerClient docker, CommandContainer container) {
         this.docker = docker;
         this.container = container;
-        this.channel = channel;
     }
 
     /** @param folders where it has each volume */
-    static StoreContainer start(DockerClient docker, Map<StoreVolume, String> folders) {
+    static StoreContainer start(Engine engine, Map<StoreVolume, String> folders) {
         List<Bind> binds = new ArrayList<>();
         folders.forEach((volume, folder) -> binds.add(Bind.parse(volume.name() + ":" + folder)));
         try {
-            String image = docker.listImagesCmd().withReferenceFilter("nonet/machine:*").exec().stream()
+            String image = engine.docker.listImagesCmd().withReferenceFilter("nonet/machine:*").exec().stream()
                     .max(Comparator.comparing(Image::getCreated))
                     .orElseThrow(() -> new IOException("the engine has no machine image"))
                     .getId();
-            TemporaryContainer container = TemporaryContainer.create(
-                    docker,
-                    image,
-                    settings -> CommandChannel.serve(
-                            settings,
-                            Unconfined.host(Capability.SYS_ADMIN, Capability.NET_ADMIN)
-                                    .withBinds(binds)));
-            try {
-                return new StoreContainer(docker, container, CommandChannel.open(docker, container.id()));
-            } catch (RuntimeException | IOException e) {
-                container.close();
-                throw e;
-            }
-        } catch (DockerException | IOException e) {
+            HostConfig host = Unconfined.host(Capability.SYS_ADMIN, Capability.NET_ADMIN).withNetworkMode("none").withBinds(binds);
+            return new StoreContainer(engine.docker, CommandContainer.start(engine, ImageStore.NAME, image, host));
+} catch (DockerException | IOException e) {
             throw failure("cannot start its container", e);
         }
     }
 
     String id() {
-        return container.id();
+        return container.container().id();
     }
 
     /** Runs a command of the script on the volume in a folder, and returns what it printed. */
@@ -85,19 +73,10 @@ final class StoreContainer implements AutoCloseable {
     }
 
     ExecResult exec(Duration limit, List<String> command) {
-        try {
-            return channel.start(command, new byte[0]).get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new MachineException(ImageStore.NAME, "did not answer within " + limit.toSeconds() + " s", e);
-        } catch (IOException | ExecutionException e) {
-            throw failure("does not answer", requireNonNullElse(e.getCause(), e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MachineException(ImageStore.NAME, "interrupted", e);
-        }
-    }
+        return container.exec(limit, command);
+}
 
-    /** Unpacks a tar archive into an existing folder. */
+/** Unpacks a tar archive into an existing folder. */
     void unpack(InputStream archive, String folder) {
         try {
             docker.copyArchiveToContainerCmd(id())

@@ -77,7 +77,7 @@ final class TargetWatch implements AutoCloseable {
         }
     }
 
-    /** No interrupt, which would close the channel of all connections. */
+    
     @Override
     public void close() {
         thread.shutdown();

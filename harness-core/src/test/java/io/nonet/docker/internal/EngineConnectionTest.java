@@ -192,8 +192,8 @@ class EngineConnectionTest {
             @Override
             public void close() {}
         };
-        try (EngineConnection.EngineHttpClient http =
-                new EngineConnection.EngineHttpClient(interrupted, URI.create("unix:///engine"))) {
+        try (EngineHttpClient http =
+                new EngineHttpClient(interrupted, URI.create("unix:///engine"), null)) {
             assertThatThrownBy(() -> http.execute(DockerHttpClient.Request.builder()
                             .method(DockerHttpClient.Request.Method.GET)
                             .path("/_ping")

@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import io.nonet.stream.internal.LocalStreams;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,7 +31,7 @@ class GatewayTunnelTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private volatile ServerSocket target;
-    private Process script;
+    private final LocalStreams local = new LocalStreams();
     private GatewayTunnel tunnel;
     private int port;
 
@@ -38,33 +39,23 @@ class GatewayTunnelTest {
     void start() throws IOException {
         target = new ServerSocket(0, 50, LOOPBACK);
         target.setSoTimeout(LIMIT_MILLIS);
-        script = new ProcessBuilder("perl", "-e", GatewayTunnel.SCRIPT, "127.0.0.1", "0").start();
-        tunnel = new GatewayTunnel("db", script.getOutputStream(), () -> {
-            if (target.isClosed()) {
+        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
+            port = free.getLocalPort();
+        }
+        tunnel = GatewayTunnel.open("db", local.streams(), "127.0.0.1", port, () -> {
+if (target.isClosed()) {
                 throw new IOException("the target is closed");
             }
             return new Socket(LOOPBACK, target.getLocalPort());
         });
-        var unused = threads.submit(() -> {
-            // An odd size splits frames and their headers.
-            byte[] buffer = new byte[4099];
-            for (int count; (count = script.getInputStream().read(buffer)) >= 0; ) {
-                tunnel.receive(Arrays.copyOf(buffer, count));
-            }
-            return true;
-        });
-        port = tunnel.listen(Duration.ofMillis(LIMIT_MILLIS));
-    }
+        }
 
     @AfterEach
     void stop() throws Exception {
-        tunnel.close();
+        local.close();
         target.close();
-        assertThat(script.waitFor(LIMIT_MILLIS, TimeUnit.MILLISECONDS))
-                .as("the script ends with its input")
-                .isTrue();
         threads.shutdownNow();
-        assertThat(script.getErrorStream()).isEmpty();
+        assertThat(local.script().getErrorStream()).isEmpty();
     }
 
     @Test
@@ -181,7 +172,7 @@ class GatewayTunnelTest {
     void itsEndResetsOpenConnections() throws IOException {
         try (Socket caller = call();
                 Socket called = accept()) {
-            tunnel.close();
+            local.close();
 
             assertThatThrownBy(() -> called.getInputStream().read()).isInstanceOf(SocketException.class);
             assertThat(caller.getInputStream().read()).isNegative();
@@ -204,6 +195,6 @@ class GatewayTunnelTest {
     private void awaitNoConnection() {
         Waiting.await("the end of all connections")
                 .atMost(Duration.ofMillis(LIMIT_MILLIS))
-                .untilAsserted(() -> assertThat(tunnel.connections()).isZero());
+                .untilAsserted(() -> assertThat(local.count()).as("with the listener").isLessThanOrEqualTo(1));
     }
 }

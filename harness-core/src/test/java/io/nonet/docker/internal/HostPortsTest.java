@@ -32,7 +32,7 @@ class HostPortsTest {
     @Test
     void aLaunchAtTheSameTimeGetsOthers() {
         List<Integer> both = new ArrayList<>();
-        HostPorts.NONE.reserve(NINE, Set::of, unsaved -> {
+        HostPorts.NONE.reserve(NINE, "nonet", Set::of, unsaved -> {
             both.addAll(numbers(unsaved));
             both.addAll(numbers(reserve(HostPorts.NONE, NINE, Set::of)));
         });
@@ -70,7 +70,7 @@ class HostPortsTest {
 
     private static HostPorts reserve(HostPorts known, Topology topology, Supplier<Set<Integer>> reserved) {
         AtomicReference<HostPorts> saved = new AtomicReference<>();
-        known.reserve(topology, reserved, saved::set);
+        known.reserve(topology, topology.name(), reserved, saved::set);
         return saved.get();
     }
 

@@ -54,7 +54,7 @@ class PreflightTest {
 
         assertThat(states(NINE))
                 .containsOnlyKeys(
-                        "image", "engine type", "published ports", "cgroups", "kernel", "capabilities", "disk");
+                        "image", "engine type",  "cgroups", "kernel", "capabilities", "disk");
         assertThat(states(NINE).values()).containsOnly(State.MET);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
     }
@@ -148,13 +148,14 @@ class PreflightTest {
     }
 
     @Test
-    void refusesAnEngineOnAnotherHost() {
+    void acceptsAnEngineOnAnotherHost() {
         answers(INFO);
         // Reserved for documentation (RFC 5737), so no interface here has it.
         connection = EngineConnection.parse("tcp://192.0.2.1:2375", null, "DOCKER_HOST");
 
-        assertThat(found("published ports")).contains("tcp://192.0.2.1:2375 (DOCKER_HOST) is not on this host");
-    }
+        assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
+ assertThat(preflight().mayShareLoopback()).isFalse();
+}
 
     @Test
     void reportsWhatCannotBeCheckedInAVirtualMachine() {
@@ -162,9 +163,7 @@ class PreflightTest {
         connection =
                 EngineConnection.parse("unix:///home/me/.colima/default/docker.sock", null, "Docker context colima");
 
-        assertThat(states(NINE))
-                .containsEntry("published ports", State.MET)
-                .containsEntry("kernel", State.UNKNOWN)
+        assertThat(states(NINE)).containsEntry("kernel", State.UNKNOWN)
                 .containsEntry("capabilities", State.UNKNOWN)
                 .containsEntry("disk", State.UNKNOWN);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
@@ -191,18 +190,19 @@ class PreflightTest {
     }
 
     @Test
-    void refusesAnEngineOutsideThisContainer() throws IOException {
+    void acceptsAnEngineOutsideThisContainer() throws IOException {
         answers(INFO);
         engine.answers("GET /networks/bridge", 200, """
                 {"Name": "bridge", "Options": {"com.docker.network.bridge.name": "docker0"}}""");
         write(".dockerenv", "");
         write("proc/net/dev", "Inter-|   Receive\n    lo: 0 0\n  eth0: 0 0\n");
 
-        assertThat(found("published ports")).contains("Nonet runs in a container");
+        assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
+ assertThat(preflight().mayShareLoopback()).isFalse();
 
         write("proc/net/dev", "Inter-|   Receive\n    lo: 0 0\ndocker0: 0 0\n");
 
-        assertThat(states(NINE)).containsEntry("published ports", State.MET);
+        assertThat(preflight().mayShareLoopback()).isTrue();
     }
 
     @Test

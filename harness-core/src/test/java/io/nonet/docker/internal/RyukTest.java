@@ -37,7 +37,8 @@ class RyukTest {
     void asksToRemoveOnlyWhatThisProcessCreates() throws Exception {
         try (ServerSocket ryuk = listen()) {
             Future<String> filter = answerOnce(ryuk, "ACK\n");
-            try (Socket lifeline = Ryuk.register(ryuk.getLocalPort())) {
+            try (Socket lifeline = new Socket()) {
+ Ryuk.register(lifeline, ryuk.getLocalPort());
                 assertThat(lifeline.isClosed()).isFalse();
                 assertThat(URLDecoder.decode(filter.get(), UTF_8))
                         .isEqualTo("label=org.testcontainers.sessionId=" + DockerClientFactory.SESSION_ID);
@@ -45,18 +46,18 @@ class RyukTest {
         }
     }
 
-    /** The engine accepts connections to a published port before Ryuk listens. */
+    
     @Test
     void connectionWithoutAnAnswerIsNoRegistration() throws Exception {
         try (ServerSocket ryuk = listen()) {
             Future<String> filter = answerOnce(ryuk, "");
-            assertThatIOException().isThrownBy(() -> Ryuk.register(ryuk.getLocalPort()));
+            assertThatIOException().isThrownBy(() -> Ryuk.register(new Socket(), ryuk.getLocalPort()));
             assertThat(filter.get()).startsWith("label=");
         }
     }
 
     private static ServerSocket listen() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
     }
 
     private static Future<String> answerOnce(ServerSocket server, String answer) {

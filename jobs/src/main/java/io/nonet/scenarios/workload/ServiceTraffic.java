@@ -1,5 +1,7 @@
 package io.nonet.scenarios.workload;
 
+import java.io.IOException;
+import io.nonet.cluster.internal.StalledConnectionError;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -332,6 +334,9 @@ public final class ServiceTraffic implements AutoCloseable {
         Optional<Outage> found = tooLong.get()
                 .or(() ->
                         Outage.in(all).stream().filter(lasts.and(_ -> isClosed)).findFirst());
+        if (found.isPresent() && failures().stream().allMatch(request -> request.error().equals(Optional.of(Relay.FAILED)))) {
+            throw new StalledConnectionError("So the traffic to " + service + " proves nothing.", new IOException(Relay.FAILED));
+        }
         if (found.isEmpty() && cutShort.isPresent()) {
             throw new IllegalStateException("The traffic to " + service + " was closed too early to prove anything: "
                     + cutShort.get() + ". Assert before you close it, or call awaitHealthy() first.");

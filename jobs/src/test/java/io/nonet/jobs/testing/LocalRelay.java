@@ -1,44 +1,24 @@
 package io.nonet.jobs.testing;
 
-import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.scenarios.workload.Polling;
-import io.nonet.topology.internal.Resources;
 import java.io.IOException;
+import io.nonet.jobs.internal.relay.Relay;
 import java.io.UncheckedIOException;
+import io.nonet.stream.internal.LocalStreams;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 
 /** The real relay, whose other end runs on this computer. */
 public final class LocalRelay implements AutoCloseable {
-    private static final String SECRET = "known-to-both-ends";
-
-    private final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
-    private final Process process;
-    private final Relay relay;
-
-    public LocalRelay() {
-        try {
-            process = new ProcessBuilder(
-                            "perl", "-e", Resources.text(Relay.class, "relay.pl"), "127.0.0.1:" + address.getPort())
-                    .start();
-            process.getOutputStream().write((SECRET + "\n").getBytes(StandardCharsets.US_ASCII));
-            process.getOutputStream().close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        relay = new Relay(address, SECRET, process::destroy);
-        Polling.await("the relay", Polling.SOON).until(relay::answers);
-    }
+    private final LocalStreams local = new LocalStreams();
+    private final Relay relay = new Relay(local::current, _ -> false);
 
     public Relay relay() {
         return relay;
     }
 
-    /** Where its other end listens. */
-    public InetSocketAddress address() {
-        return address;
+    /** Lets its other end hang. */
+    public void freeze() throws IOException {
+        local.freeze();
     }
 
     /** A port of the loopback address on which nothing listens. */
@@ -53,7 +33,6 @@ public final class LocalRelay implements AutoCloseable {
     /** Returns once its other end is gone. */
     @Override
     public void close() {
-        relay.close();
-        process.onExit().join();
+        local.close();
     }
 }

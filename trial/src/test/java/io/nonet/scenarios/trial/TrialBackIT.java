@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.Machine;
 import static io.nonet.scenarios.trial.Disturbance.DRAINED_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CLIENT;
@@ -134,8 +135,7 @@ class TrialBackIT {
                 .against(ROLLING_UPDATE)
                 .check(moment -> {
                     if (moment.phase() == Phase.DURING) {
-                        SideContainer.start(cluster, "relay", List.of(), List.of("sleep", "600"))
-                                .close();
+                        Machine.all(cluster).getFirst().network().get().orElseThrow().close();
                     }
                 })
                 .run(cluster);

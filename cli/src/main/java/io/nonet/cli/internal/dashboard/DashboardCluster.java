@@ -101,7 +101,7 @@ final class DashboardCluster {
             long mark = actions.mark();
             CheckedStatus status = StatusCheck.run(
                     cluster, followed.found(), ClusterCommand.nameOption(cluster.name()), clock.instant());
-            ObjectNode own = new ClusterStatus(status).json().put("seenAt", now());
+            ObjectNode own = new ClusterStatus(status, false).json().put("seenAt", now());
             if (!actions.isIdleSince(mark)) {
                 // A fault that is being injected or healed looks as if it were no longer in place.
                 own.putArray("warnings");

@@ -98,8 +98,7 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
     /** The local address of an agent of each node. In a cluster of an earlier release, its port changes when the machine is started again. */
     private Map<String, URI> addresses(Cluster cluster) {
         Map<String, URI> addresses = new LinkedHashMap<>();
-        if (tellsNewPorts() && !context.isOnDigitalOcean(cluster.name())) {
-            Machine.all(cluster)
+        if (tellsNewPorts()) { Machine.all(cluster).stream().filter(Machine::hasLastingPorts)
                     .forEach(machine ->
                             addresses.put(machine.node().name(), machine.nomad().orElseGet(machine::consul)));
         }

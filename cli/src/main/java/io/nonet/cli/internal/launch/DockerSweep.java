@@ -43,7 +43,7 @@ record DockerSweep(Provisioner engine, Path workingDirectory, Clock clock) {
             }
             Optional<ProvisionedCluster> own = project.own(listed);
             ProvisionedCluster cluster = own.orElse(listed);
-            boolean isNamed = name.filter(typed -> !project.isDefault(typed)).isPresent();
+            boolean isNamed = name.filter(typed -> !project.isDefault(typed) || Project.isOfAnotherHost(cluster)).isPresent();
             Optional<String> reason = unused(cluster);
             if (all && (own.isPresent() || isNamed)) {
                 found.add(removal(cluster, reason.orElse("--all was given")));
@@ -91,7 +91,7 @@ record DockerSweep(Provisioner engine, Path workingDirectory, Clock clock) {
      */
     private boolean isNobodys(ProvisionedCluster cluster, Project project) {
         Lease lease = cluster.lease().orElseThrow();
-        if (Project.hasLostItsProject(cluster)) {
+        if (Project.hasLostItsProject(cluster) || Project.isOfAnotherHost(cluster)) {
             return !lease.detached() || !cluster.complete();
         }
         Path launchedIn = Project.folderOf(cluster).orElseThrow();

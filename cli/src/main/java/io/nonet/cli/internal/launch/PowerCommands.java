@@ -135,7 +135,7 @@ public final class PowerCommands {
             String name = name();
             Instant now = context.clock().instant();
             ClusterStatus status = ClusterStatus.of(context, name);
-            status.withNextSteps(now, context.isOnDigitalOcean(name)).forEach(terminal::print);
+            status.withNextSteps(now).forEach(terminal::print);
             return status.ready() ? ExitCode.OK : ExitCode.FAILED;
         }
     }

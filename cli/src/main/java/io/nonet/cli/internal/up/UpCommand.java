@@ -398,7 +398,7 @@ public final class UpCommand extends CliCommand {
             terminal.print(status.json().toPrettyString());
         } else if (!json) {
             terminal.say("");
-            status.withNextSteps(context.clock().instant(), provider.isCloud()).forEach(terminal::print);
+            status.withNextSteps(context.clock().instant()).forEach(terminal::print);
         }
     }
 

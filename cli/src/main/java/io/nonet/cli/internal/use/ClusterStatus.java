@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.Machine;
 import static io.nonet.cli.internal.command.CliCommand.ClusterCommand.nameOption;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -27,22 +28,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The status of a cluster as text and as JSON. */
-public record ClusterStatus(CheckedStatus status) {
+/**
+ * The status of a cluster as text and as JSON.
+ *
+ * @param throughTunnels whether the agents' local ports are this process's own; the text leaves them out then
+ */
+public record ClusterStatus(CheckedStatus status, boolean throughTunnels) {
     /** Checks a cluster. Throws an {@link EnvironmentUnusableException} if there is none, or if its topology is unknown. */
     public static ClusterStatus of(CliContext context, String name) {
         ClusterLauncher launcher = context.launcherOf(name);
         ProvisionedCluster found = launcher.find(name);
         Cluster cluster = launcher.open(found, Timeline.start(context.clock()));
         return new ClusterStatus(StatusCheck.run(
-                cluster, found, nameOption(name), context.clock().instant()));
+                cluster, found, nameOption(name), context.clock().instant()), isTunneled(cluster));
     }
 
     /** The status of a cluster that has just become ready. */
     public static ClusterStatus ofReady(Cluster cluster, Instant expires) {
         return new ClusterStatus(
-                StatusCheck.ignoringFaults(cluster, nameOption(cluster.name())).ofReady(expires));
-    }
+                StatusCheck.ignoringFaults(cluster, nameOption(cluster.name())).ofReady(expires), isTunneled(cluster));
+}
+
+private static boolean isTunneled(Cluster cluster) { return !Machine.all(cluster).stream().allMatch(Machine::hasLastingPorts); }
 
     public Topology topology() {
         return status.topology();
@@ -60,13 +67,9 @@ public record ClusterStatus(CheckedStatus status) {
         return status.problems().isEmpty();
     }
 
-    /**
-     * The status as text.
-     *
-     * @param throughSsh whether agents are reached through SSH; their local ports are left out then, since each command has others
-     */
-    public List<String> lines(Instant now, boolean throughSsh) {
-        Table table = throughSsh
+    /** The status as text. */
+public List<String> lines(Instant now) {
+        Table table = throughTunnels
                 ? new Table("NODE", "ROLE", "ADDRESS", "MACHINE", "CONSUL", "NOMAD")
                 : new Table("NODE", "ROLE", "ADDRESS", "MACHINE", "CONSUL", "PORT", "NOMAD", "PORT");
         for (NodeStatus node : status.nodes()) {
@@ -78,7 +81,7 @@ public record ClusterStatus(CheckedStatus status) {
             for (Optional<AgentStatus> agent : List.of(node.consul(), node.nomad())) {
                 cells.add(agent.map(found -> found.status() + (found.leader() ? ", leader" : ""))
                         .orElse("-"));
-                if (!throughSsh) {
+                if (!throughTunnels) {
                     cells.add(agent.map(found -> Integer.toString(found.url().getPort()))
                             .orElse("-"));
                 }
@@ -89,8 +92,8 @@ public record ClusterStatus(CheckedStatus status) {
         lines.add("");
         status.voters().forEach((agent, names) -> lines.add(votersLine(agent, names)));
         lines.add(
-                throughSsh
-                        ? "The agents are reached through SSH; nonet env opens tunnels to them."
+                throughTunnels
+                        ? "The agents have no ports on this host; nonet env opens tunnels to them."
                         : "The agents listen on https://127.0.0.1:PORT, and require the operator's certificate.");
         if (topology().datacenters().size() > 1) {
             topology()
@@ -125,7 +128,7 @@ public record ClusterStatus(CheckedStatus status) {
                 .ifPresent(node -> lines.add("Vault " + topology().vaultVersion() + " on " + node.name() + ": "
                         + vaultStatus()
                         + status.vault()
-                                .filter(any -> !throughSsh)
+                                .filter(any -> !throughTunnels)
                                 .map(found -> ", at " + found.url())
                                 .orElse("") + "; nonet env sets its root token."));
         lines.add("Versions: " + HumanText.versions(topology()) + ".");
@@ -140,9 +143,9 @@ public record ClusterStatus(CheckedStatus status) {
     }
 
     /** The status as text, and the commands to use the cluster with. */
-    public List<String> withNextSteps(Instant now, boolean throughSsh) {
+    public List<String> withNextSteps(Instant now) {
         String name = nameOption(name());
-        List<String> lines = new ArrayList<>(lines(now, throughSsh));
+        List<String> lines = new ArrayList<>(lines(now));
         lines.addAll(List.of(
                 "",
                 "Next steps:",

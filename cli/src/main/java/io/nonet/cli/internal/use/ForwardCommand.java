@@ -45,12 +45,6 @@ public final class ForwardCommand extends ClusterCommand {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
-    /**
-     * While a cluster is removed, its agents may answer for many seconds after its relay has gone. A new relay would keep its network from
-     * being removed.
-     */
-    private static final Duration BEFORE_NEW_RELAY = Duration.ofSeconds(30);
-
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     @Parameters(index = "0", paramLabel = "SERVICE", description = "The name in the job's block service.")
@@ -176,8 +170,7 @@ public final class ForwardCommand extends ClusterCommand {
         private boolean isAnswered = true;
         private boolean hadRelay = true;
 
-        /** Since when the servers have answered, and the relay has not. */
-        private long withoutRelaySince;
+        
 
         Forwarding(FollowedCluster cluster, ServiceLookup lookup, Service service) {
             this.cluster = cluster;
@@ -215,7 +208,7 @@ public final class ForwardCommand extends ClusterCommand {
 
         private void startRelay() {
             relay = Optional.of(
-                    Relay.startFor(cluster.now(), forwarder.address().getPort()));
+                    Relay.start(cluster.now()));
         }
 
         void follow() {
@@ -240,16 +233,12 @@ public final class ForwardCommand extends ClusterCommand {
                 note(
                         hasRelay
                                 ? "the relay answers again"
-                                : Relay.FailedException.WORDS + ", so new connections are closed");
+                                : Relay.FAILED + ", so new connections are closed");
             }
-            if (hadRelay || !isAnswered) {
-                withoutRelaySince = cluster.nanos();
-            } else if (!hasRelay && cluster.nanos() - withoutRelaySince > BEFORE_NEW_RELAY.toNanos()) {
-                closeRelay();
-                startRelay();
-                withoutRelaySince = cluster.nanos();
-            }
-            hadRelay = hasRelay;
+            if (!hasRelay && isAnswered) {
+ replaceRelay();
+}
+hadRelay = hasRelay;
         }
 
         /** A new version of the job may have another provider. */
@@ -289,18 +278,20 @@ public final class ForwardCommand extends ClusterCommand {
             }
         }
 
-        private void closeRelay() {
+        private void replaceRelay() {
+            Optional<Relay> old = relay;
             try {
-                relay.ifPresent(Relay::close);
+                startRelay();
+                old.ifPresent(Relay::close);
             } catch (MachineException e) {
-                // It ran on a node, and has ended with that.
+                // It goes through a node, which is still off.
             }
         }
 
         @Override
         public void close() {
             forwarder.close();
-            closeRelay();
+            relay.ifPresent(Relay::close);
         }
     }
 }

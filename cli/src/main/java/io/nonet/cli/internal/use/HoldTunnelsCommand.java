@@ -1,5 +1,7 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.ProvisionedCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,12 +41,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code nonet hold-ways}: keeps SSH tunnels to a cluster on DigitalOcean open, and writes their local addresses to a
- * {@link TunnelFile}. Ends when that file is removed or replaced, or when the cluster has expired.
+ * {@code nonet hold-ways}: keeps tunnels open to a cluster that has no ports on this host, and writes their local addresses to a
+ * {@link TunnelFile}. Ends when that file is removed or replaced, or when the cluster is gone or has expired.
  *
  * <p>Other commands {@linkplain #open start it} in the background if their tunnels must stay open after they have ended.
  */
-@Command(name = "hold-ways", hidden = true, description = "Keeps SSH tunnels to agents on DigitalOcean open.")
+@Command(name = "hold-ways", hidden = true, description = "Keeps tunnels to a cluster's agents open.")
 public final class HoldTunnelsCommand extends ClusterCommand {
     /** How often to check whether the file still exists. */
     private static final long POLL_SECONDS = 1;
@@ -76,13 +78,17 @@ public final class HoldTunnelsCommand extends ClusterCommand {
                 Optional.ofNullable(consul).map(node -> Machine.of(cluster, node)),
                 Optional.ofNullable(nomad).map(node -> Machine.of(cluster, node)),
                 Optional.ofNullable(vault).map(node -> Machine.of(cluster, node)));
-        TunnelFile file = file(context, name(), agents);
+        TunnelFile file = file(cluster, agents);
         agents.requireUp();
         TargetAgents.AgentAddresses written = agents.addresses();
         file.write(written.consul(), written.nomad(), written.vault());
         CountDownLatch never = new CountDownLatch(1);
         for (int poll = 1; isOurs(file) && !never.await(POLL_SECONDS, TimeUnit.SECONDS); poll++) {
-            if (poll % POLLS_PER_SESSION_CHECK == 0) {
+            if (!context.isOnDigitalOcean(name())) {
+                if (isGone(cluster)) {
+                    break;
+                }
+            } else if (poll % POLLS_PER_SESSION_CHECK == 0) {
                 context.droplets().requireCurrent(name(), context.clock().instant());
                 // Restores lost sessions, on the same local ports unless another program has taken them.
                 TargetAgents.AgentAddresses now = agents.addresses();
@@ -95,6 +101,16 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         return ExitCode.OK;
     }
 
+    /** Looking also leads the tunnels to machines that were replaced. They outlast an engine that is out of reach for a while. */
+    private boolean isGone(Cluster cluster) {
+        try {
+            return context.engine().get().find(cluster.name()).flatMap(ProvisionedCluster::lease)
+                    .filter(lease -> !lease.hasExpired(context.clock().instant())).isEmpty();
+        } catch (EnvironmentUnusableException e) {
+            return false;
+        }
+    }
+
     /** Whether the file still describes the tunnels of this process. */
     private static boolean isOurs(TunnelFile file) {
         return file.read()
@@ -103,10 +119,10 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     }
 
     /** The file for the tunnels to these agents. It is removed with the cluster. */
-    private static TunnelFile file(CliContext context, String cluster, TargetAgents agents) {
+    private static TunnelFile file(Cluster cluster, TargetAgents agents) {
         String name =
                 agents.machines().stream().map(machine -> machine.node().name()).collect(Collectors.joining("+"));
-        return new TunnelFile(context.droplets().tunnelFolder(cluster).resolve(name + ".json"));
+        return new TunnelFile(ClusterDirectory.of(cluster).tunnels().resolve(name + ".json"));
     }
 
     /**
@@ -116,22 +132,22 @@ public final class HoldTunnelsCommand extends ClusterCommand {
      * @throws io.nonet.cluster.MachineException if a machine is down
      * @throws EnvironmentUnusableException if the tunnels do not open; the message has the output of the background process
      */
-    static TargetAgents.AgentAddresses open(CliContext context, String cluster, TargetAgents agents) {
+    static TargetAgents.AgentAddresses open(CliContext context, Cluster cluster, TargetAgents agents) {
         agents.requireUp();
-        TunnelFile file = file(context, cluster, agents);
-        Path folder = context.droplets().tunnelFolder(cluster);
+        TunnelFile file = file(cluster, agents);
+        Path folder = ClusterDirectory.of(cluster).tunnels();
         try {
             OwnerOnly.createFolders(folder);
             // If two commands need the same tunnels at the same time, the second uses those of the first.
             try (FileChannel lock = OwnerOnly.openForLock(folder.resolve("lock"))) {
                 lock.lock();
                 Optional<TunnelFile.Tunnels> known = file.read().filter(TunnelFile.Tunnels::areOpen);
-                TunnelFile.Tunnels tunnels = known.isPresent() ? known.get() : start(context, cluster, agents, file);
+                TunnelFile.Tunnels tunnels = known.isPresent() ? known.get() : start(context, cluster.name(), agents, file);
                 return new TargetAgents.AgentAddresses(agents, tunnels.consul(), tunnels.nomad(), tunnels.vault());
             }
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot open SSH tunnels from " + folder + ": " + FileErrors.reason(e),
+                    "Cannot open tunnels from " + folder + ": " + FileErrors.reason(e),
                     "Check the free disk space and who owns the folder.",
                     e);
         }
@@ -167,7 +183,7 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         builder.environment().remove(ApiAccess.TOKEN);
         Process process = builder.start();
         try {
-            return Waiting.await("SSH tunnels of cluster " + cluster)
+            return Waiting.await("tunnels of cluster " + cluster)
                     .atMost(LIMIT)
                     .failFast(() -> !process.isAlive())
                     .until(() -> file.read().filter(tunnels -> tunnels.process() == process.pid()), Optional::isPresent)
@@ -175,14 +191,14 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         } catch (ConditionTimeoutException | TerminalFailureException e) {
             process.destroy();
             throw new EnvironmentUnusableException(
-                    "The SSH tunnels to cluster " + cluster + " did not open within " + LIMIT.toSeconds() + " s: "
+                    "The tunnels to cluster " + cluster + " did not open within " + LIMIT.toSeconds() + " s: "
                             + Files.readString(log).strip(),
                     "See nonet status --name " + cluster + ".",
                     e);
         }
     }
 
-    /** A file that describes open SSH tunnels, for other commands. The process that keeps them open ends when the file is removed. */
+    /** A file that describes open tunnels, for other commands. The process that keeps them open ends when the file is removed. */
     record TunnelFile(Path path) {
         private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.stream.internal.LostException;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.trial.internal.traffic.Forwarder;
 import io.nonet.trial.internal.traffic.Target;
@@ -60,7 +61,7 @@ final class InstanceChoice implements Forwarder.Choice {
     @Override
     public synchronized void failed(Target target, IOException why) {
         // The relay's failure says nothing about the instance.
-        if (!(why instanceof Relay.FailedException) && failedAt.put(target, nanos.getAsLong()) == null) {
+        if (!(why instanceof LostException) && failedAt.put(target, nanos.getAsLong()) == null) {
             say.accept(target
                     + (why instanceof ConnectException ? " refuses connections" : " does not answer")
                     + (healthy.size() > 1 ? "; trying the others" : ""));

@@ -19,7 +19,7 @@ public final class StatusCommand extends ClusterCommand {
     @Override
     public Integer call() {
         ClusterStatus status = ClusterStatus.of(context, name());
-        List<String> lines = status.lines(context.clock().instant(), context.isOnDigitalOcean(name()));
+        List<String> lines = status.lines(context.clock().instant());
         terminal.print(json ? status.json().toPrettyString() : String.join("\n", lines));
         return status.ready() ? ExitCode.OK : ExitCode.FAILED;
     }

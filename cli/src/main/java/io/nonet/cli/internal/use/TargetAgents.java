@@ -151,15 +151,14 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
         }
     }
 
-    /** The agents' local addresses. On DigitalOcean they are valid only until this process ends. */
+    /** The agents' local addresses. Unless they are published ports, they are valid only until this process ends. */
     public AgentAddresses addresses() {
         return new AgentAddresses(
                 this, consul.map(Machine::consul), nomad.flatMap(Machine::nomad), vault.map(Machine::vault));
     }
 
     /** The agents' local addresses, valid even after this process has ended. */
-    AgentAddresses lastingAddresses(CliContext context, String cluster) {
-        if (context.isOnDigitalOcean(cluster)) {
+    AgentAddresses lastingAddresses(CliContext context, Cluster cluster) { if (!machines().stream().allMatch(Machine::hasLastingPorts)) {
             return HoldTunnelsCommand.open(context, cluster, this);
         }
         requireUp();

@@ -41,7 +41,7 @@ public final class UiCommand extends ClusterCommand {
     @Override
     public Integer call() {
         Cluster cluster = context.open(name());
-        TargetAgents.AgentAddresses agents = TargetAgents.of(cluster, null).lastingAddresses(context, name());
+        TargetAgents.AgentAddresses agents = TargetAgents.of(cluster, null).lastingAddresses(context, cluster);
         Map<Agent, URI> web = new EnumMap<>(Agent.class);
         agents.consul().ifPresent(api -> web.put(Agent.CONSUL, api.resolve(PATH)));
         agents.nomad().ifPresent(api -> web.put(Agent.NOMAD, api.resolve(PATH)));

@@ -24,7 +24,7 @@ class ClusterStatusTest {
 
     @Test
     void printsATableAndWhetherTheClusterIsReady() {
-        assertThat(status(List.of()).lines(NOW, false))
+        assertThat(status(List.of()).lines(NOW))
                 .containsExactly(
                         "NODE            ROLE           ADDRESS     MACHINE  CONSUL         PORT  NOMAD  PORT",
                         "consul-0        consul-server  10.64.0.11  up       alive, leader  1000  -      -",
@@ -41,7 +41,7 @@ class ClusterStatusTest {
     @Test
     void printsTheProblemsLast() {
         assertThat(status(List.of("The machine of nomad-client-1 is down or gone."))
-                        .lines(NOW, false))
+                        .lines(NOW))
                 .endsWith(
                         "Cluster x is not ready; it expires in 1 h 0 min:",
                         "  - The machine of nomad-client-1 is down or gone.");
@@ -96,7 +96,7 @@ class ClusterStatusTest {
                 Optional.empty(),
                 Map.of(Agent.CONSUL, List.of("consul-0", "consul-1")),
                 List.of(),
-                REFUSED));
+                REFUSED), false);
     }
 
     private static AgentStatus agent(int port, boolean leader, String status) {

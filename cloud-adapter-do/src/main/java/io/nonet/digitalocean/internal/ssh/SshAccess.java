@@ -120,13 +120,6 @@ public final class SshAccess implements AutoCloseable {
         closers.add(closer);
     }
 
-    /** Starts a thread that does not keep the process alive. */
-    static void inBackground(String name, Runnable work) {
-        Thread thread = new Thread(work, "nonet ssh: " + name);
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     @Override
     public void close() {
         closers.forEach(Runnable::run);

@@ -1,5 +1,9 @@
 package io.nonet.digitalocean.internal.ssh;
 
+import io.nonet.stream.internal.Transport;
+import io.nonet.stream.internal.Latency;
+import io.nonet.stream.internal.Tunnel;
+import io.nonet.stream.internal.Streams;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
@@ -32,10 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by several threads.
  */
 public final class SshLink {
-    final Latency latency = new Latency(System::nanoTime);
+    final Latency latency = new Latency(System::nanoTime, Duration.ofMillis(500));
 
-    private final SshAccess access;
-    private final SshAddress address;
+    private final Transport transport;
 
     /** By their targets. */
     private final Map<String, Tunnel> tunnels = new ConcurrentHashMap<>();
@@ -48,8 +51,7 @@ public final class SshLink {
 
     /** Connects to nothing yet. */
     public SshLink(SshAccess access, SshAddress address) {
-        this.access = access;
-        this.address = address;
+        this.transport = new SshTransport(access, address);
         access.onClose(() -> {
             drop();
             tunnels.values().forEach(Tunnel::close);
@@ -62,22 +64,22 @@ public final class SshLink {
      * @throws IOException if that fails, or takes longer than the limit
      */
     synchronized Streams connect(Duration limit) throws IOException {
-        Optional<Streams> current = streams.filter(Streams::areOpen);
+        Optional<Streams> current = current();
         if (current.isPresent()) {
             return current.get();
         }
         Streams opened;
         try {
-            opened = new Streams(access, address, latency, limit);
+            opened = Streams.open(transport, latency, limit);
         } catch (IOException e) {
             if (!wasCutOff(e)) {
                 throw e;
             }
-            opened = new Streams(access, address, latency, limit);
+            opened = Streams.open(transport, latency, limit);
         }
-        streams = Optional.of(opened);
-        givenUpAt = null;
-        tunnels.values().forEach(Tunnel::endSilence);
+        tunnels.values().forEach(Tunnel::endConnections);
+ streams = Optional.of(opened);
+ givenUpAt = null;
         // The first measurement, which the time limits follow.
         run(opened, limit, List.of("true"), InputStream.nullInputStream());
         return opened;
@@ -95,7 +97,7 @@ public final class SshLink {
     synchronized int forward(String host, int port) throws IOException {
         Tunnel tunnel = tunnels.get(host + ":" + port);
         if (tunnel == null) {
-            tunnel = new Tunnel(() -> streams.filter(Streams::areOpen), host, port);
+            tunnel = new Tunnel(() -> current().map(through -> new Tunnel.Way(through, host, port)), true);
             tunnels.put(host + ":" + port, tunnel);
         }
         return tunnel.port();
@@ -109,13 +111,9 @@ public final class SshLink {
      */
     ExecResult run(Streams through, Duration limit, List<String> command, InputStream input) throws IOException {
         long start = System.nanoTime();
-        Duration stalled = latency.timeStalled();
-        ExecResult result = through.run(shellLine(command), input, () -> {
-            Duration excused = Collections.min(List.of(latency.timeStalled().minus(stalled), TimeoutRetry.LIMIT));
-            return since(start).minus(excused).compareTo(speed().stretch(limit)) > 0;
-        });
-        speed.accumulateAndGet(HostSpeed.ofCommand(since(start)), HostSpeed::faster);
-        return result;
+        Streams.Ending ending = through.run(command, input, () -> speed().stretch(limit), TimeoutRetry.LIMIT);
+speed.accumulateAndGet(HostSpeed.ofCommand(since(start)), HostSpeed::faster);
+        return new ExecResult(ending.exitCode(), ending.stdout(), ending.stderr());
     }
 
     /**
@@ -124,12 +122,10 @@ public final class SshLink {
      * @throws IOException if it cannot be run, or does not end within the limit
      */
     void ping(Duration limit) throws IOException {
-        Streams through = connect(limit);
-        long start = System.nanoTime();
-        through.run("true", InputStream.nullInputStream(), () -> since(start).compareTo(limit) > 0);
-    }
+        var _ = connect(limit).run(List.of("true"), InputStream.nullInputStream(), () -> limit, Duration.ZERO);
+}
 
-    private static Duration since(long start) {
+private static Duration since(long start) {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
@@ -137,9 +133,8 @@ public final class SshLink {
         return requireNonNull(speed.get());
     }
 
-    boolean isOpen() {
-        return streams.filter(Streams::areOpen).isPresent();
-    }
+    /** Empty while it is not connected. */
+Optional<Streams> current() { return streams.filter(Streams::areOpen); }
 
     /** Notes whether the last call has ended in silence, after all the time that it could get. */
     void setSilent(boolean silent) {
@@ -167,7 +162,7 @@ public final class SshLink {
 
     @Override
     public String toString() {
-        return address.toString();
+        return transport.toString();
     }
 
     /** The line with which a shell runs a command in the machine's environment; all words are quoted. */

@@ -1,5 +1,7 @@
 package io.nonet.digitalocean.internal.ssh;
 
+import java.util.function.Supplier;
+import io.nonet.stream.internal.Streams;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -77,7 +79,7 @@ public record SshMachine(
     private static final int CLOSED_PORT = 1;
 
     private static final String UNPACK = "exec tar --extract --preserve-permissions --no-overwrite-dir --directory=/";
-    private static final String LOOPBACK = "127.0.0.1";
+    
 
     @Override
     public URI consul() {
@@ -95,11 +97,12 @@ public record SshMachine(
     }
 
     @Override
-    public Optional<InetSocketAddress> loopback(int port) {
-        return Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), forward(LOOPBACK, port)));
-    }
+    public Supplier<Optional<Streams>> network() {
+ connect("a relay");
+ return link::current;
+}
 
-    /** An agent's address, through the listener that the node's Toxiproxy has for the host. */
+/** An agent's address, through the listener that the node's Toxiproxy has for the host. */
     private URI agent(Port port) {
         int listener = LinkTable.of(topology).at(node).stream()
                 .filter(listened -> listened.link().equals(new Link(Link.HOST, node, port)))
@@ -213,7 +216,7 @@ public record SshMachine(
     /** A machine that refuses the connection, or that Nonet has switched off, is down. One that is silent gets more time. */
     @Override
     public boolean isUp() {
-        boolean hadSession = link.isOpen();
+        boolean hadSession = link.current().isPresent();
         try {
             return patiently(CHECK_LIMIT, this::answers);
         } catch (MachineException e) {

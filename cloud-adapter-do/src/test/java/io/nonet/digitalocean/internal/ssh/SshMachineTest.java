@@ -204,7 +204,7 @@ class SshMachineTest {
         SshMachine machine = machine();
         byte[] sent = new byte[500_000];
         try (ServerSocket agent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            InetSocketAddress way = machine.loopback(agent.getLocalPort()).orElseThrow();
+            InetSocketAddress way = tunnel(machine, agent);
             try (Socket client = new Socket(way.getAddress(), way.getPort());
                     Socket accepted = agent.accept()) {
                 client.setSoTimeout((int) LIMIT.toMillis());
@@ -225,7 +225,7 @@ class SshMachineTest {
     void connectionIsSilentAfterAPowerCutUntilTheMachineIsBack() throws IOException {
         SshMachine machine = machine();
         try (ServerSocket agent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            InetSocketAddress way = machine.loopback(agent.getLocalPort()).orElseThrow();
+            InetSocketAddress way = tunnel(machine, agent);
             try (Socket client = new Socket(way.getAddress(), way.getPort());
                     Socket accepted = agent.accept()) {
                 accepted.getOutputStream().write('x');
@@ -268,6 +268,11 @@ class SshMachineTest {
         assertThat(folder.resolve("runs")).hasContent("ran");
     }
 
+    private static InetSocketAddress tunnel(SshMachine machine, ServerSocket server) throws IOException {
+        assertThat(machine.isUp()).isTrue();
+        return new InetSocketAddress("127.0.0.1", machine.link().forward("127.0.0.1", server.getLocalPort()));
+    }
+
     private static void touch(Path file) {
         try {
             Files.createFile(file);
@@ -298,9 +303,9 @@ class SshMachineTest {
     void reconnectsWithTheSameTunnelPorts() throws IOException {
         SshMachine machine = machine();
         try (ServerSocket agent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            InetSocketAddress before = machine.loopback(agent.getLocalPort()).orElseThrow();
+            InetSocketAddress before = tunnel(machine, agent);
             server.closeSessions();
-            assertThat(machine.loopback(agent.getLocalPort())).contains(before);
+            assertThat(tunnel(machine, agent)).isEqualTo(before);
             try (Socket client = new Socket(before.getAddress(), before.getPort());
                     Socket accepted = agent.accept()) {
                 accepted.getOutputStream().write('x');

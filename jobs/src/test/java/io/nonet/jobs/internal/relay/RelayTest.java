@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.relay;
 
+import java.net.SocketTimeoutException;
+import io.nonet.stream.internal.LostException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -119,15 +121,23 @@ class RelayTest {
     }
 
     @Test
-    void servesNobodyWhoLacksItsSecret() {
-        try (LocalRelay own = new LocalRelay()) {
-            for (String secret : List.of("", "guess", "known-to-both-end")) {
-                try (Relay stranger = new Relay(own.address(), secret, () -> {})) {
-                    assertThat(stranger.answers()).isFalse();
-                    assertThat(stranger.work()).isEmpty();
-                }
-            }
-            assertThat(own.relay().answers()).isTrue();
+    void aStallInTheMiddleOfAnAnswerIsItsOwnFailure() throws IOException {
+        try (Socket client = connect(Duration.ZERO)) {
+            client.setSoTimeout(1500);
+            assertThatThrownBy(client.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+
+            local.freeze();
+
+            assertThatThrownBy(client.getInputStream()::read).isInstanceOf(LostException.class);
+            assertThat(local.relay().failures()).isOne();
+        }
+    }
+
+    @Test
+    void callsNoAddressOutsideTheCluster() throws IOException {
+        try (Socket socket = local.relay().socket(Duration.ZERO)) {
+            // Reserved for documentation (RFC 5737).
+            assertThatThrownBy(() -> socket.connect(new InetSocketAddress("192.0.2.1", 80))).isInstanceOf(ConnectException.class).hasMessageContaining("outside");
         }
     }
 }

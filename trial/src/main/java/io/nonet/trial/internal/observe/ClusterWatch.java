@@ -114,7 +114,7 @@ public final class ClusterWatch implements AutoCloseable {
         long failures = relayFailures.getAsLong();
         if (failures > knownFailures) {
             knownFailures = failures;
-            saw(Relay.FailedException.WORDS, sinceLast, false);
+            saw(Relay.FAILED, sinceLast, false);
         }
     }
 

@@ -133,8 +133,8 @@ class ProbeClientTest {
 
         local.close();
 
-        assertThat(ask("{'Type':'tcp'}", server.getPort()).error()).contains(Relay.FailedException.WORDS);
-        assertThat(ask(GET, server.getPort()).error()).contains(Relay.FailedException.WORDS);
+        assertThat(ask("{'Type':'tcp'}", server.getPort()).error()).contains(Relay.FAILED);
+        assertThat(ask(GET, server.getPort()).error()).contains(Relay.FAILED);
     }
 
     @Test
@@ -195,12 +195,13 @@ class ProbeClientTest {
 
     @Test
     void aRelayThatHangsIsNotATimeOutOfTheService() throws IOException {
-        try (ServerSocket deaf = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-                Relay hanging = new Relay((InetSocketAddress) deaf.getLocalSocketAddress(), "secret", () -> {})) {
-            ProbeClient client = new ProbeClient(
+        try (LocalRelay frozen = new LocalRelay()) {
+ frozen.freeze();
+ Relay hanging = frozen.relay();
+ProbeClient client = new ProbeClient(
                     TestingGroups.probe(GET).call(), hanging, () -> target(1), Duration.ofMillis(300), () -> 0);
 
-            assertThat(client.request(0).error()).contains(Relay.FailedException.WORDS);
+            assertThat(client.request(0).error()).contains(Relay.FAILED);
             assertThat(hanging.failures()).isOne();
         }
     }

@@ -1,4 +1,4 @@
-package io.nonet.digitalocean.internal.ssh;
+package io.nonet.stream.internal;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -12,16 +12,28 @@ import java.util.function.IntConsumer;
  */
 final class Frame {
     enum Type {
-        /** Opens a stream to {@code ADDRESS PORT}. */
+        /** Opens a stream to {@code ADDRESS PORT}. The machine answers at once with a credit of nothing, and then opens or resets it. */
         CONNECT('T'),
-        /** Opens a stream to a shell's command line, which gets the data as its input. The answer is its exit code and its outputs. */
+        /** Opens a stream without data that listens on {@code ADDRESS PORT} of the machine. */
+        LISTEN('L'),
+        /**
+         * Opens a stream to a command, whose words each follow their length. The data is its input, and the answer is its exit code and its
+         * outputs.
+         */
         RUN('X'),
+        /** The machine has connected, or listens. */
+        OPENED('O'),
+        /** The machine opens a stream for a caller of a listener, whose number is in the bytes. */
+        ACCEPTED('A'),
         DATA('D'),
         /** Allows so many more bytes of data. */
         CREDIT('C'),
         /** No more data follows. */
         END('E'),
-        ABORT('Q'),
+        /** No more data follows, and none is wanted. */
+        CLOSE('Z'),
+        /** Ends both directions at once. For a stream that was never opened, the bytes say why. */
+        RESET('Q'),
         /** The machine sends it back. */
         PING('P'),
         /** Ends {@code streams.pl}. */

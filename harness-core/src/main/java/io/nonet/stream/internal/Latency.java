@@ -1,13 +1,13 @@
-package io.nonet.digitalocean.internal.ssh;
+package io.nonet.stream.internal;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /** Measures the round trip to a machine, and the time in which it kept Nonet waiting for much longer. Thread-safe. */
-final class Latency {
-    private static final Duration STALL = Duration.ofMillis(500);
+public final class Latency {
 
     private final LongSupplier nanos;
+    private final Duration shortestStall;
     private Duration roundTrip = Duration.ZERO;
     private Duration stalled = Duration.ZERO;
     private boolean isWaiting;
@@ -15,8 +15,9 @@ final class Latency {
     private long pinged;
     private long silentSince;
 
-    Latency(LongSupplier nanos) {
-        this.nanos = nanos;
+    /** @param shortestStall a shorter delay is none */
+    public Latency(LongSupplier nanos, Duration shortestStall) {
+ this.nanos = nanos; this.shortestStall = shortestStall;
     }
 
     /** Notes a ping, unless one is under way or the last was too recent. Returns whether to send it. */
@@ -46,23 +47,24 @@ final class Latency {
         isWaiting = false;
     }
 
-    synchronized void expectSilence(boolean expects) {
+    public synchronized void expectSilence(boolean expects) {
         expectsSilence = expects;
     }
 
-    synchronized Duration silence() {
+    /** For how long the machine has owed an answer. */
+    public synchronized Duration silence() {
         return isWaiting ? since(silentSince) : Duration.ZERO;
     }
 
     /** The shortest so far; zero before the first. */
-    synchronized Duration roundTrip() {
+    public synchronized Duration roundTrip() {
         return roundTrip;
     }
 
     /** The sum of all stalls, with one that still lasts. */
-    synchronized Duration timeStalled() {
+    public synchronized Duration timeStalled() {
         Duration late = silence().minus(roundTrip);
-        return expectsSilence || late.compareTo(STALL) < 0 ? stalled : stalled.plus(late);
+        return expectsSilence || late.compareTo(shortestStall) < 0 ? stalled : stalled.plus(late);
     }
 
     private Duration since(long moment) {

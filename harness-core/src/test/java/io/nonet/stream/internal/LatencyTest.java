@@ -1,18 +1,18 @@
-package io.nonet.digitalocean.internal.ssh;
+package io.nonet.stream.internal;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.digitalocean.fake.TestingTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class LatencyTest {
-    private final TestingTime time = new TestingTime();
-    private final Latency latency = new Latency(time::nanos);
+    private final AtomicLong time = new AtomicLong();
+    private final Latency latency = new Latency(time::get, Duration.ofMillis(500));
 
     private void pingAndWait(long millis) {
         assertThat(latency.ping(Duration.ZERO)).isTrue();
-        time.pause(Duration.ofMillis(millis));
+        time.addAndGet(Duration.ofMillis(millis).toNanos());
     }
 
     @Test
@@ -27,7 +27,7 @@ class LatencyTest {
         pingAndWait(2700);
         assertThat(latency.timeStalled()).hasSeconds(2);
         latency.heard(true);
-        time.pause(Duration.ofMinutes(1));
+        time.addAndGet(Duration.ofMinutes(1).toNanos());
         assertThat(latency.timeStalled()).hasSeconds(2);
     }
 

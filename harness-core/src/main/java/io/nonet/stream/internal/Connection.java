@@ -1,7 +1,7 @@
-package io.nonet.digitalocean.internal.ssh;
+package io.nonet.stream.internal;
 
-import io.nonet.cluster.internal.Waiting;
-import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
+import java.util.concurrent.locks.LockSupport;
+import io.nonet.stream.internal.Transport.Session;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -13,18 +13,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries {@link Frame}s to and from a machine, each once and in order, over as many SSH sessions as it takes. Both ends keep a frame until
- * the other confirms it, and send it again in the next session. Thread-safe.
+ * Carries {@link Frame}s to and from a machine, each once and in order. If the transport {@linkplain Transport#resumes resumes}, that takes as many
+ * sessions as it needs: both ends keep a frame until the other confirms it, and send it again in the next session. Thread-safe.
  */
-final class ResumableConnection {
-    private static final Logger LOG = LoggerFactory.getLogger(ResumableConnection.class);
-    private static final Duration PING_INTERVAL = Duration.ofMillis(500);
+final class Connection {
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+    
 
     /** A router that has forgotten a session says nothing, so a silent one is replaced. */
     private static final Duration SILENCE_LIMIT = Duration.ofSeconds(10);
@@ -33,8 +32,7 @@ final class ResumableConnection {
     private static final Duration RESUME_LIMIT = Duration.ofSeconds(60);
 
     private final String id = UUID.randomUUID().toString();
-    private final SshAccess access;
-    private final SshAddress address;
+    private final Transport transport;
     private final Latency latency;
     private final Consumer<Frame> receiver;
     private final Deque<Frame> unsent = new ArrayDeque<>();
@@ -42,29 +40,33 @@ final class ResumableConnection {
     private final AtomicInteger received = new AtomicInteger();
     private final CountDownLatch hasEnded = new CountDownLatch(1);
     private int confirmed;
-    private @Nullable FrameSession session;
+    private @Nullable Session session;
     private volatile boolean isOpen = true;
 
     /** @param receiver gets the frames of all streams, and must not block */
-    ResumableConnection(SshAccess access, SshAddress address, Latency latency, Consumer<Frame> receiver) {
-        this.access = access;
-        this.address = address;
-        this.latency = latency;
+    Connection(Transport transport, Latency latency, Consumer<Frame> receiver) {
+ this.transport = transport;
+this.latency = latency;
         this.receiver = receiver;
     }
 
-    /** Opens the first session. */
-    void connect(Duration limit) throws IOException {
-        FrameSession first = FrameSession.open(access, address, limit, id, "new", "0");
-        SshAccess.inBackground("read from " + address, () -> {
-            try {
-                Optional<FrameSession> next = Optional.of(first);
+    /**
+     * Opens the first session.
+     *
+     * @param atEnd runs once no frame can come any more
+     */
+    void connect(Duration limit, Runnable atEnd) throws IOException {
+        Session first = transport.open(transport.resumes() ? List.of("new", id, "0") : List.of("once"), limit);
+        inBackground("read from " + transport, () -> {
+try {
+                Optional<Session> next = Optional.of(first);
                 while (next.isPresent() && read(next.get())) {
                     next = resume();
                 }
             } finally {
                 giveUp();
                 hasEnded.countDown();
+ atEnd.run();
             }
         });
     }
@@ -81,12 +83,12 @@ final class ResumableConnection {
     }
 
     /** Reads until the session ends. Returns whether another one can go on. */
-    private boolean read(FrameSession from) {
+    private boolean read(Session from) {
         try {
             if (!use(from)) {
                 return false;
             }
-            SshAccess.inBackground("write to " + address, () -> write(from));
+            inBackground("write to " + transport, () -> write(from));
             while (true) {
                 Frame frame = Frame.read(from.in(), this::confirm);
                 received.incrementAndGet();
@@ -96,15 +98,15 @@ final class ResumableConnection {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("The SSH session with {} has ended: {}", address, e.toString());
-            return isOpen;
+            LOG.debug("The session with {} has ended: {}", transport, e.toString());
+ return isOpen && transport.resumes();
         } finally {
             leaveSession();
-            from.close();
+            from.end().run();
         }
     }
 
-    private synchronized boolean use(FrameSession next) {
+    private synchronized boolean use(Session next) {
         if (!isOpen || next.confirmed() < 0) {
             return false;
         }
@@ -118,7 +120,8 @@ final class ResumableConnection {
     }
 
     private synchronized void leaveSession() {
-        session = null;
+ if (session != null) { session.end().run(); }
+ session = null;
         ping(Duration.ZERO);
         notifyAll();
     }
@@ -136,28 +139,25 @@ final class ResumableConnection {
         }
     }
 
-    private Optional<FrameSession> resume() {
-        try {
-            return Waiting.await("a new session")
-                    .pollInSameThread()
-                    .pollInterval(PING_INTERVAL)
-                    .atMost(RESUME_LIMIT)
-                    .until(this::reconnect, next -> next.isPresent() || !isOpen);
-        } catch (ConditionTimeoutException e) {
-            return Optional.empty();
+    private Optional<Session> resume() {
+        long deadline = System.nanoTime() + RESUME_LIMIT.toNanos();
+        while (isOpen && System.nanoTime() - deadline < 0) {
+            try {
+                return Optional.of(transport.open(List.of("resume", id, received.toString()), SILENCE_LIMIT));
+            } catch (IOException e) {
+                LOG.debug("Cannot resume yet: {}", e.getMessage());
+                LockSupport.parkNanos(transport.pingInterval().toNanos());
+            }
         }
+        return Optional.empty();
     }
 
-    private Optional<FrameSession> reconnect() {
-        try {
-            return Optional.of(FrameSession.open(access, address, SILENCE_LIMIT, id, "resume", received.toString()));
-        } catch (IOException e) {
-            LOG.debug("Cannot resume yet: {}", e.getMessage());
-            return Optional.empty();
-        }
+    /** Not a virtual thread, which the user's own could keep from running. */
+    private static void inBackground(String name, Runnable work) {
+        Thread.ofPlatform().daemon().name("nonet: " + name).start(work);
     }
 
-    private void write(FrameSession to) {
+    private void write(Session to) {
         try {
             for (List<Frame> frames = take(to); !frames.isEmpty(); frames = take(to)) {
                 for (Frame frame : frames) {
@@ -166,23 +166,23 @@ final class ResumableConnection {
                 to.out().flush();
             }
         } catch (IOException | InterruptedException e) {
-            LOG.debug("Cannot write to {}: {}", address, e.toString());
+            LOG.debug("Cannot write to {}: {}", transport, e.toString());
         } finally {
-            to.close();
+            to.end().run();
         }
     }
 
     /** Waits for frames to write; empty if the session is of no more use. */
-    private synchronized List<Frame> take(FrameSession to) throws InterruptedException {
-        while (to.equals(session) && latency.silence().compareTo(SILENCE_LIMIT) < 0) {
-            ping(PING_INTERVAL);
+    private synchronized List<Frame> take(Session to) throws InterruptedException {
+        while (to.equals(session) && !(transport.resumes() && latency.silence().compareTo(SILENCE_LIMIT) >= 0)) {
+ ping(transport.pingInterval());
             if (!unsent.isEmpty()) {
                 List<Frame> frames = List.copyOf(unsent);
                 unconfirmed.addAll(frames);
                 unsent.clear();
                 return frames;
             }
-            wait(PING_INTERVAL.toMillis());
+            wait(transport.pingInterval().toMillis());
         }
         return List.of();
     }
@@ -194,12 +194,12 @@ final class ResumableConnection {
         }
     }
 
-    /** Waits a moment for the other end to exit. If that does not hear of it, it exits later by itself. */
+    /** Waits a moment for an end that outlives its session to exit. If that does not hear of it, it exits later by itself. */
     void close() {
         giveUp();
         send(new Frame(Frame.Type.BYE, 0));
         try {
-            var _ = hasEnded.await(50, TimeUnit.MILLISECONDS);
+            var _ = hasEnded.await(transport.resumes() ? 50 : 0, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,0 +1,93 @@
+package io.nonet.docker.internal;
+
+import java.util.stream.Collectors;
+import java.time.Duration;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import io.nonet.topology.Subnet;
+import static java.util.Objects.requireNonNullElse;
+
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Network;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+
+/**
+ * What a new network of an engine has to fit in with.
+ *
+ * @param used the subnets of the engine's networks and of the hosts' interfaces, each with the name of its user
+ * @param options for the new network
+ * @param isNear whether the engine's host may be this one
+ */
+record EngineNetworks(Map<String, String> used, Map<String, String> options, boolean isNear) {
+    /** An engine passes its setting on only to its default network. Where it is lower than usual, as in Kubernetes, larger packets get lost. */
+    private static final String MTU = "com.docker.network.driver.mtu";
+
+    private static final Pattern INTERFACE = Pattern.compile("(?m)^\\d+: (\\S+) +inet (\\S+/\\d+)");
+
+    /** @param image a machine image, for a look at a host that is not near */
+    static EngineNetworks read(Engine engine, boolean isNear, String image) {
+        Map<String, String> used = new LinkedHashMap<>();
+        Map<String, String> options = new HashMap<>();
+        for (Network network : engine.docker.listNetworksCmd().exec()) {
+            if (network.getIpam() != null && network.getIpam().getConfig() != null) {
+                network.getIpam()
+                        .getConfig()
+                        .forEach(range -> used.put(String.valueOf(range.getSubnet()), "network " + network.getName()));
+            }
+            String mtu = requireNonNullElse(network.getOptions(), Map.<String, String>of()).get(MTU);
+            if (network.getName().equals("bridge") && mtu != null) {
+                options.put(MTU, mtu);
+            }
+        }
+        ofThisHost().forEach(used::putIfAbsent);
+        if (!isNear) {
+            ofEnginesHost(engine, image).forEach(used::putIfAbsent);
+        }
+        return new EngineNetworks(used, options, isNear);
+    }
+
+    private static Map<String, String> ofThisHost() {
+        Map<String, String> used = new LinkedHashMap<>();
+        try {
+            for (NetworkInterface card : NetworkInterface.networkInterfaces().toList()) {
+                for (InterfaceAddress address : card.getInterfaceAddresses()) {
+                    used.putIfAbsent(
+                            address.getAddress().getHostAddress() + "/" + address.getNetworkPrefixLength(),
+                            "host interface " + card.getName());
+                }
+            }
+        } catch (SocketException e) {
+            // The interfaces are unknown. The engine refuses a subnet that overlaps one of its own.
+        }
+        return used;
+    }
+
+    /** A network that overlaps an interface of that host would cut it off, perhaps from this process. */
+    private static Map<String, String> ofEnginesHost(Engine engine, String image) {
+        HostConfig host = HostConfig.newHostConfig().withNetworkMode("host").withUsernsMode("host");
+        try (CommandContainer container = CommandContainer.start(engine, "the engine's host", image, host)) {
+            String interfaces = container.exec(Duration.ofSeconds(20), List.of("ip", "-o", "-4", "address")).stdout();
+            return INTERFACE.matcher(interfaces)
+                    .results()
+                    .collect(Collectors.toMap(one -> one.group(2), one -> "interface " + one.group(1) + " of the engine's host", (first, _) -> first));
+        } catch (IOException | DockerException e) {
+            // An engine may forbid its host's network to containers.
+            return Map.of();
+        }
+    }
+
+    Optional<String> userOf(Subnet wanted) {
+        return used.entrySet().stream()
+                .filter(entry -> wanted.overlaps(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+}
