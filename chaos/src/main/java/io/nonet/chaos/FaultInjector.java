@@ -428,11 +428,9 @@ public class FaultInjector {
             on.removeAll(off);
             Parallel.map(on, machine -> attempt(() -> repairServices(machine)));
             List<String> faulty = new ArrayList<>();
-            boolean isKnown = attempt(() -> faulty.addAll(adrift()));
+            boolean isKnown = attempt(() -> linkControl.clear(faulty::add));
             faulty.forEach(node -> leftovers.add("the links of " + node + " still had faults"));
-            // In any case, since a node may have faults only on its disk.
-            attempt(() -> linkControl.force(Map.of()));
-            attempt(() -> {
+attempt(() -> {
                 List<String> adrift = isKnown && faulty.isEmpty() ? List.of() : linkControl.adrift(Map.of());
                 if (!adrift.isEmpty()) {
                     throw new FaultException("links still have faults on " + String.join(", ", adrift));

@@ -168,6 +168,25 @@ public final class LinkControl {
     }
 
     /**
+     * Takes all faults off the links, also those that nobody has recorded. Only a node that has one gets a change.
+     *
+     * @param found gets the name of each node whose links had a fault, in node order
+     * @throws LinkException if a node's links cannot be changed
+     */
+    public void clear(Consumer<String> found) {
+        Map<NodeSpec, NodeState> clean = desired(Map.of());
+        List<String> adrift = adrift(Map.of());
+        adrift.forEach(found);
+        Parallel.forEach(List.copyOf(clean.entrySet()), node -> {
+            if (adrift.contains(node.getKey().name())) {
+                apply(node.getKey(), Optional.empty(), node.getValue()).run();
+            } else if (!SavedFaults.areClean(Machine.of(cluster, node.getKey()), node.getValue())) {
+                save(node.getKey(), node.getValue()).run();
+            }
+        });
+    }
+
+    /**
      * The nodes whose links do not match these faults, in node order, for example because Toxiproxy was reset or does not answer. Skips
      * machines that are down.
      */
@@ -247,7 +266,8 @@ public final class LinkControl {
             }
             commands.add(SavedFaults.command(machine, state));
             List<Proxy> assumed = was.orElse(state).proxies();
-            if (new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands)) {
+            boolean changesProxies = was.isEmpty() || !assumed.equals(state.proxies());
+ if (changesProxies ? new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands) : allSucceed(machine, commands)) {
                 return;
             }
             List<Runnable> steps = new ArrayList<>(List.of(save(node, state)));
@@ -256,6 +276,10 @@ public final class LinkControl {
             }
             Parallel.run(steps);
         });
+    }
+
+    private static boolean allSucceed(Machine machine, List<List<String>> commands) {
+        return machine.exec(COMMAND, Toxiproxy.inShell(Toxiproxy.oneAfterAnother(commands))).succeeded();
     }
 
     /** If Toxiproxy fails or hangs, restarts it, and tries once more. */

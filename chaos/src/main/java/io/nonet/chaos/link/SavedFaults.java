@@ -1,5 +1,6 @@
 package io.nonet.chaos.link;
 
+import io.nonet.cluster.ExecResult;
 import io.nonet.chaos.link.LinkControl.NodeState;
 import io.nonet.chaos.link.Toxiproxy.Proxy;
 import io.nonet.chaos.link.internal.LinkException;
@@ -55,6 +56,16 @@ final class SavedFaults {
         } catch (LinkException | MachineException e) {
             // This is slower, but also reaches a container that is off.
             machine.write(List.of(new MachineFile(Links.FAULTS, script(machine, state), NodeFiles.PUBLIC)));
+        }
+    }
+
+    /** Whether a machine would start without faults: it has saved none, or this clean state. False if it does not answer. */
+    static boolean areClean(Machine machine, NodeState clean) {
+        try {
+            ExecResult saved = machine.exec(LinkControl.COMMAND, List.of("sh", "-c", "[ ! -e $0 ] || exec cat $0", Links.FAULTS));
+            return saved.succeeded() && (saved.stdout().isEmpty() || saved.stdout().equals(script(machine, clean)));
+        } catch (MachineException e) {
+            return false;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.chaos.link;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -140,14 +141,10 @@ record Toxiproxy(Machine machine) {
 
     /** The proxies after these calls, each of which has the limit. */
     private Map<String, Proxy> after(List<Call> calls, List<List<String>> others, Duration limit) {
-        // Word by word, since Linux limits the length of one argument.
-        List<String> command = new ArrayList<>(List.of("sh", "-c", "eval \"$*\"", "sh", "{"));
-        for (List<String> other : others) {
-            other.forEach(word -> command.add(ShellWord.of(word)));
-            command.add("&&");
-        }
-        command.add(":; } >&2 & " + Links.AS_CONTROLLER + " curl --fail-early");
-        String options = "-sS --noproxy '*' -m " + (limit.toMillis() / 1000.0) + " ";
+        List<String> command = new ArrayList<>(List.of("{"));
+        command.addAll(oneAfterAnother(others));
+        command.add("; } >&2 & " + Links.AS_CONTROLLER + " curl --fail-early");
+String options = "-sS --noproxy '*' -m " + (limit.toMillis() / 1000.0) + " ";
         for (Call call : calls) {
             command.add(options + "-o /dev/null -X " + call.method()
                     + (call.body() == null ? "" : " -d " + ShellWord.of(json(call.body()))) + " "
@@ -155,7 +152,7 @@ record Toxiproxy(Machine machine) {
         }
         command.add(options + API + "/proxies; code=$?; wait $! && exit $code");
         try {
-            ExecResult result = machine.exec(LinkControl.COMMAND.plus(limit), command);
+            ExecResult result = machine.exec(LinkControl.COMMAND.plus(limit), inShell(command));
             if (!result.succeeded()) {
                 throw failed(
                         "the command that calls it " + result.ending(),
@@ -167,6 +164,22 @@ record Toxiproxy(Machine machine) {
         } catch (MachineException e) {
             throw failed("cannot run the command that calls it", e);
         }
+    }
+
+    /** The words of a shell's line that runs commands until one fails. */
+    static List<String> oneAfterAnother(List<List<String>> commands) {
+        List<String> line = new ArrayList<>();
+        for (List<String> command : commands) {
+            command.forEach(word -> line.add(ShellWord.of(word)));
+            line.add("&&");
+        }
+        line.add(":");
+        return line;
+    }
+
+    /** The command that runs a shell's line. It passes it word by word, since Linux limits the length of one argument. */
+    static List<String> inShell(List<String> line) {
+        return Stream.concat(Stream.of("sh", "-c", "eval \"$*\"", "sh"), line.stream()).toList();
     }
 
     private LinkException failed(String what, @Nullable Throwable cause) {

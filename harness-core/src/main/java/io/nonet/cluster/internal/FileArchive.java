@@ -20,6 +20,9 @@ public final class FileArchive {
     /** The user id and group id of root. */
     public static final int ROOT = 0;
 
+    /** The command with which a machine unpacks the files that it reads as its input. */
+    public static final List<String> UNPACK = List.of("tar", "--extract", "--preserve-permissions", "--no-overwrite-dir", "--directory=/");
+
     private static final long MAX_BYTES = 256 << 20;
 
     private FileArchive() {}

@@ -67,7 +67,9 @@ record DockerMachine(
     /** Exists from a power cut until the container starts again, and keeps any process from opening a stream. */
     private static final String OFF = "/dev/nonet-off";
 
-    private static final Duration PING_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration TO_ANSWER = Duration.ofMillis(100);
+private static final Duration FILES_LIMIT = Duration.ofSeconds(60);
+private static final Duration PING_INTERVAL = Duration.ofSeconds(2);
 
 private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -176,8 +178,16 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
     @Override
     public void write(List<MachineFile> files) {
         try (InputStream archive = FileArchive.of(GatewayContainers.admitting(docker(), this::cluster, files))) {
-            unpack(docker(), id, archive, "/");
-        } catch (DockerException | EnvironmentUnusableException | IOException e) {
+            // The engine's copying also reaches a machine that is off, but takes ten times as long.
+            if (isUp()) {
+                ExecResult result = link().exec(FILES_LIMIT, FileArchive.UNPACK, archive);
+                if (!result.succeeded()) {
+                    throw new MachineException(node.name(), "cannot write files: tar " + result.ending());
+                }
+            } else {
+                unpack(docker(), id, archive, "/");
+            }
+        } catch (DockerException | IOException e) {
             throw new MachineException(node.name(), "cannot write files: " + e.getMessage(), e);
         }
     }
@@ -253,8 +263,15 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
         }
     }
 
+    /** Whatever takes a machine down ends or stops its streams. Asking these is ten times cheaper than asking the engine. */
     @Override
     public boolean isUp() {
+        boolean keepsItsPorts = reserved.filter(HostPorts.NONE::equals).isEmpty();
+        Duration limit = TO_ANSWER.plus(link().latency.roundTrip());
+        return (keepsItsPorts && link().current().filter(streams -> streams.answer(limit)).isPresent()) || isUpByTheEngine();
+    }
+
+    private boolean isUpByTheEngine() {
         return inspect()
                 .filter(container -> !isMarkedOff(container))
                 .map(InspectContainerResponse::getState)

@@ -34,7 +34,7 @@ final class Frame {
         CLOSE('Z'),
         /** Ends both directions at once. For a stream that was never opened, the bytes say why. */
         RESET('Q'),
-        /** The machine sends it back. */
+        /** The machine sends it back. For a stream it answers {@link #OPENED}, and opens nothing. */
         PING('P'),
         /** Ends {@code streams.pl}. */
         BYE('B');

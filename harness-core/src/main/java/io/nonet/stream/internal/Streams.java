@@ -103,6 +103,17 @@ public final class Streams {
         }
     }
 
+    /** Whether the machine answers within the limit. That costs it no process. */
+    public boolean answer(Duration limit) {
+        try (RemoteStream echo = begin(nextNumber(), Frame.Type.PING, new byte[0])) {
+            echo.limitTo(() -> limit, Duration.ZERO);
+            echo.awaitOpened();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /**
      * Runs a command without a shell.
      *

@@ -133,7 +133,7 @@ sub receive {
 sub handle {
     my ($type, $number, $bytes) = @_;
     return finish() if $type eq 'B';
-    return transmit('P', 0) if $type eq 'P';
+    return transmit($number ? 'O' : 'P', $number) if $type eq 'P';
     return call($number, split / /, $bytes) if $type eq 'T';
     return offer($number, split / /, $bytes) if $type eq 'L';
     return spawn($number, unpack '(N/a)*', $bytes) if $type eq 'X';

@@ -1,5 +1,8 @@
 package io.nonet.docker.internal;
 
+import java.time.Duration;
+import java.io.InterruptedIOException;
+import io.nonet.cluster.internal.Waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -95,7 +98,7 @@ class EngineConnectionTest {
         refuses(
                 Map.of(),
                 "Docker context colima names the engine ssh://me@there; expected unix:///PATH or tcp://HOST:PORT");
-        refuses(Map.of("DOCKER_HOST", "ssh://there"), "Run Nonet on that host");
+        refuses(Map.of("DOCKER_HOST", "ssh://there"), "ssh -N -L");
     }
 
     @Test
@@ -180,13 +183,14 @@ class EngineConnectionTest {
     }
 
     @Test
-    void passesOnTheExceptionOfAnInterruptedCall() throws IOException {
-        UncheckedIOException broken = new UncheckedIOException(new IOException("closed"));
+    void anInterruptEndsACallAndDoesNotBlameTheEngine() throws IOException {
+        Thread caller = Thread.currentThread();
         DockerHttpClient interrupted = new DockerHttpClient() {
             @Override
             public Response execute(Request request) {
-                Thread.currentThread().interrupt();
-                throw broken;
+                caller.interrupt();
+                Waiting.await("the end of the call").atMost(Duration.ofSeconds(20)).until(() -> false);
+                throw new AssertionError("not reached");
             }
 
             @Override
@@ -198,7 +202,7 @@ class EngineConnectionTest {
                             .method(DockerHttpClient.Request.Method.GET)
                             .path("/_ping")
                             .build()))
-                    .isSameAs(broken);
+                    .hasCauseInstanceOf(InterruptedIOException.class);
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }

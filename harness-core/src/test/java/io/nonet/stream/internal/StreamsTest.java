@@ -101,6 +101,7 @@ class StreamsTest {
             }
 
             assertThat(client.getInputStream().readNBytes(9)).asString(UTF_8).isEqualTo("too large");
+ client.shutdownOutput();
             Waiting.await("the end of the stream").atMost(LIMIT).until(() -> local.count() == 0);
         }
     }

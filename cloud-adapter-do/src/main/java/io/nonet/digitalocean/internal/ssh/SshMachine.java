@@ -78,7 +78,7 @@ public record SshMachine(
     /** The port in the addresses of agents on a machine that is down; no program listens there. */
     private static final int CLOSED_PORT = 1;
 
-    private static final String UNPACK = "exec tar --extract --preserve-permissions --no-overwrite-dir --directory=/";
+    
     
 
     @Override
@@ -177,7 +177,7 @@ public record SshMachine(
     @Override
     public void write(List<MachineFile> files) {
         try (InputStream archive = FileArchive.of(files)) {
-            ExecResult result = script(FILES_LIMIT, UNPACK, List.of(), archive);
+            ExecResult result = run(FILES_LIMIT, FileArchive.UNPACK, "tar", archive);
             if (!result.succeeded()) {
                 throw new MachineException(node.name(), "cannot write files: the command " + result.ending());
             }
