@@ -4,8 +4,8 @@
 #
 # A merge request can run any command here, and Docker makes it root on the runner's host. So give this job no secrets.
 nonet:
-  # This tag stands for a runner with the shell executor, or with the Docker engine and the network of its host. The service
-  # docker:dind does not work.
+  # This tag stands for a runner with the shell executor, or with the Docker socket of its host. On a privileged runner you can
+  # add the service docker:dind and its variables instead.
   tags: [nonet]
   image: debian:13-slim
   parallel: 2

@@ -152,7 +152,7 @@ class ExposeIT {
                         .listContainersCmd()
                         .withLabelFilter(Map.of(Labels.CLUSTER, cluster.name()))
                         .exec())
-                .hasSameSizeAs(Machine.all(cluster));
+.as("the nodes and the relay").hasSize(Machine.all(cluster).size() + 1);
 
         int port = payments.getAddress().getPort();
         InetSocketAddress address = cluster.expose("db", db, 5432);

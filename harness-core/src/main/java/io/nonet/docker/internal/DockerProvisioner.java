@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import java.util.function.Supplier;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.dockerjava.api.DockerClient;
@@ -65,6 +66,7 @@ public final class DockerProvisioner implements Provisioner {
 
     private final Map<String, String> extraLabels;
  private final boolean withRyuk;
+ private final Supplier<EngineConnection> finder;
     private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
     private final Set<String> preparedVaults = ConcurrentHashMap.newKeySet();
     /** Not that of the engine, whose first call takes half a second. */
@@ -73,7 +75,8 @@ public final class DockerProvisioner implements Provisioner {
     private @Nullable EngineConnection connection;
     private @Nullable Engine engine;
 
-    private DockerProvisioner(Map<String, String> extraLabels, boolean withRyuk) {
+    DockerProvisioner(Supplier<EngineConnection> finder, Map<String, String> extraLabels, boolean withRyuk) {
+ this.finder = finder;
  this.withRyuk = withRyuk;
         this.extraLabels = Map.copyOf(extraLabels);
     }
@@ -88,7 +91,7 @@ public final class DockerProvisioner implements Provisioner {
 
     /** Like {@link #connect()}; the provisioner also adds these labels to everything that it creates. */
     public static DockerProvisioner connect(Map<String, String> extraLabels) {
-        return new DockerProvisioner(extraLabels, false);
+        return new DockerProvisioner(EngineConnection::find, extraLabels, false);
     }
 
     /**
@@ -96,7 +99,7 @@ public final class DockerProvisioner implements Provisioner {
      * removes everything that the provisioner creates when this process has ended, even if it was killed.
      */
     public static DockerProvisioner connectWithRyuk() {
-        return new DockerProvisioner(Ryuk.labels(), true);
+        return new DockerProvisioner(EngineConnection::find, Ryuk.labels(), true);
     }
 
     @Override
@@ -535,7 +538,7 @@ ClusterResources created = ClusterResources.find(docker(), topology.name());
     private EngineConnection connection() {
         synchronized (connectionLock) {
             if (connection == null) {
-                connection = EngineConnection.find();
+                connection = finder.get();
             }
             return connection;
         }

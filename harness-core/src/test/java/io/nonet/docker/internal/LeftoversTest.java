@@ -42,6 +42,35 @@ class LeftoversTest {
     }
 
     @Test
+    void findsTheClusterOfAnotherContainerOnceItsRelayHasEnded() throws IOException {
+        for (String name : List.of("killed", "testing")) {
+            addCluster(name, ELSEWHERE, true);
+            addRelay(name, ELSEWHERE, name.equals("killed") ? "exited" : "running");
+        }
+        addCluster("kept", ELSEWHERE, false);
+        addRelay("kept", ELSEWHERE, "exited");
+        addCluster("cut-off", ALIVE, true);
+        addRelay("cut-off", ALIVE, "exited");
+
+        assertThat(find()).extracting(Leftover::what).containsExactly("cluster killed");
+    }
+
+    @Test
+    void leavesTheClusterOfAClonedHostWhoseRelayIsInUse() throws IOException {
+        addCluster("clone", ENDED, true);
+        addRelay("clone", ENDED, "running");
+        TestingEngine engine = engine().answers("GET /containers/clone-relay/top", 200, "{\"Processes\": [[\"perl\"], [\"nonet-streams\"]]}");
+
+        assertThat(new Leftovers(engine.client(), folder, folder).find()).isEmpty();
+    }
+
+    @Test
+    void takesAContainerOfAnotherHostForAnOwnerThatCannotBeSeen() {
+        assertThat(Labels.lease(labels("x", ELSEWHERE)).orElseThrow().owner().host()).isNotEqualTo(Owner.current().host());
+        assertThat(Labels.lease(labels("x", ALIVE)).orElseThrow().owner()).isEqualTo(Owner.current());
+    }
+
+    @Test
     void findsTheNetworkOfALaunchThatWasKilledAtOnce() throws IOException {
         networks.add(resource("early", labels("early", ENDED)));
         networks.add(resource("launching", labels("launching", ALIVE)));
@@ -110,6 +139,12 @@ class LeftoversTest {
             marked.put(Labels.TEMPORARY, "true");
             volumes.add(resource(name + "-temporary", marked));
         }
+    }
+
+    private void addRelay(String cluster, String mark, String state) {
+        Map<String, String> labels = labels(cluster, mark);
+        labels.put(Labels.RELAY, "true");
+        containers.add(Map.of("Id", cluster + "-relay", "Labels", labels, "State", state));
     }
 
     private Map<String, String> labels(String cluster, String mark) {

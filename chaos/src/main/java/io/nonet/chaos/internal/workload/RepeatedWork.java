@@ -1,5 +1,6 @@
 package io.nonet.chaos.internal.workload;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -44,6 +45,9 @@ public final class RepeatedWork implements AutoCloseable {
                 try {
                     work.get();
                 } catch (ExecutionException e) {
+                    if (e.getCause() instanceof EnvironmentUnusableException unusable) {
+                        throw new EnvironmentUnusableException(unusable.problem(), unusable.remedy(), unusable);
+                    }
                     throw new IllegalStateException("A repeated task has failed: " + e.getCause(), e.getCause());
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();

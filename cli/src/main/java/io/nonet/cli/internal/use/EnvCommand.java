@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
                     + " fails, it prints a script that disconnects all three, and fails, too.",
             "The commands connect to a Consul server and a Nomad server that follow their leaders, or to"
                     + " the agents of one node. If a fault cuts those off, run it again.",
-            "On DigitalOcean they connect through SSH tunnels, which a background process keeps open"
-                    + " until the cluster is removed or has expired. Both programs must be installed then, unless"
+            "If the cluster is on DigitalOcean or on another host's engine, they connect through tunnels, which a background process keeps open"
+                    + " until the cluster is removed or has expired. On DigitalOcean both programs must be installed, unless"
                     + " this host has the machine image."
         },
         footer = {
