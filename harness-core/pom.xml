@@ -220,6 +220,7 @@
                         <configuration>
                             <includes>
                                 <include>io/nonet/cluster/testing/**</include>
+                                <include>io/nonet/stream/internal/LocalStreams*</include>
                             </includes>
                         </configuration>
                     </execution>

@@ -23,7 +23,14 @@ import io.nonet.observe.Timeline;
 import java.time.Clock;
 
 @AnalyzeClasses(
-        packages = {"io.nonet.client", "io.nonet.cluster", "io.nonet.docker", "io.nonet.junit", "io.nonet.observe", "io.nonet.stream"},
+        packages = {
+            "io.nonet.client",
+            "io.nonet.cluster",
+            "io.nonet.docker",
+            "io.nonet.junit",
+            "io.nonet.observe",
+            "io.nonet.stream"
+        },
         importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
@@ -101,7 +108,8 @@ class ArchitectureTest {
                         "io.nonet.junit.internal",
                         "io.nonet.cluster.internal.egress",
                         "io.nonet.cluster.internal.validation",
-                        "io.nonet.observe.internal", "io.nonet.stream.internal",
+                        "io.nonet.observe.internal",
+                        "io.nonet.stream.internal",
                         NonetExtension.class.getPackageName(),
                         Timeline.class.getPackageName());
         assertThat(classes.contain(ArchitectureTest.class)).isFalse();

@@ -430,7 +430,7 @@ public class FaultInjector {
             List<String> faulty = new ArrayList<>();
             boolean isKnown = attempt(() -> linkControl.clear(faulty::add));
             faulty.forEach(node -> leftovers.add("the links of " + node + " still had faults"));
-attempt(() -> {
+            attempt(() -> {
                 List<String> adrift = isKnown && faulty.isEmpty() ? List.of() : linkControl.adrift(Map.of());
                 if (!adrift.isEmpty()) {
                     throw new FaultException("links still have faults on " + String.join(", ", adrift));

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import nonet.internal.okhttp3.Call;
 import nonet.internal.okhttp3.Headers;
 import nonet.internal.okhttp3.HttpUrl;
@@ -32,7 +33,10 @@ public final class ApiRequest {
 
     private final OkHttpClient http;
     private final List<URI> bases;
- private final Runnable afterSilence;
+
+    /** Is asked again after a call without an answer, and may throw the real cause. */
+    private final Supplier<List<URI>> source;
+
     private final String method;
     private final HttpUrl.Builder url;
     private final AnsweringAgent respondent;
@@ -46,7 +50,9 @@ public final class ApiRequest {
 
     ApiRequest(
             OkHttpClient http,
-            List<URI> bases, Runnable afterSilence, Duration limit,
+            List<URI> bases,
+            Supplier<List<URI>> source,
+            Duration limit,
             String method,
             HttpUrl.Builder url,
             AnsweringAgent respondent,
@@ -54,7 +60,7 @@ public final class ApiRequest {
         this.headers = headers;
         this.http = http;
         this.bases = bases;
- this.afterSilence = afterSilence;
+        this.source = source;
         this.limit = limit;
         this.method = method;
         this.url = url;
@@ -273,7 +279,9 @@ public final class ApiRequest {
     /** Makes the exception for a failed call, and closes the idle connections to this agent: they are probably broken, too. */
     private ApiUnreachableException unreachable(Request request, IOException failure) {
         http.connectionPool().evictAll();
- if (!Thread.currentThread().isInterrupted()) { afterSilence.run(); }
+        if (!Thread.currentThread().isInterrupted()) {
+            var _ = source.get();
+        }
         IOException cause =
                 Thread.currentThread().isInterrupted() ? new InterruptedIOException("interrupted") : failure;
         return new ApiUnreachableException(name(request), "got no answer", limit, cause);

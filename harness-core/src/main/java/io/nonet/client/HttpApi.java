@@ -188,7 +188,7 @@ public final class HttpApi {
         if (pathAndQuery.length > 1) {
             url.encodedQuery(pathAndQuery[1]);
         }
-        ApiRequest request = new ApiRequest(http, now, bases::get, callTimeout, method, url, respondent, headers);
+        ApiRequest request = new ApiRequest(http, now, bases, callTimeout, method, url, respondent, headers);
         query.forEach(request::query);
         return request;
     }

@@ -182,9 +182,8 @@ final class Boot {
                             + endOfLog(Machine.of(cluster, node), Service.of(firstSilent(node)))));
             silent.addAll(tokenProblems.values());
             if (answering.isEmpty()) {
-                silent.add(
-                        "no agent was ever reached, for example "
-                                + AgentSystem.all(cluster).get(0).url(nodes.get(0)));
+                silent.add("no agent was ever reached, for example "
+                        + AgentSystem.all(cluster).get(0).url(nodes.get(0)));
             }
             throw new NotReadyException(cluster.name(), within, silent);
         }

@@ -167,7 +167,8 @@ public final class NonetExtension
         StallWatch stalls = new StallWatch(sessions.of(context).run.cluster());
         try {
             test.proceed();
-        } catch (Exception | AssertionError failure) { throw stalls.judge(failure, context.getRequiredTestClass().isAnnotationPresent(Scenario.class));
+        } catch (Exception | AssertionError failure) {
+            throw stalls.judge(failure, context.getRequiredTestClass().isAnnotationPresent(Scenario.class));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.nonet.junit;
 
-import java.io.IOException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
@@ -9,6 +8,7 @@ import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.internal.VacuousScenarioError;
 import io.nonet.observe.Observation;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
@@ -33,8 +33,8 @@ final class StallWatch {
         if (Machine.totalTimeStalled(cluster).compareTo(before) <= 0 || TestFailure.isAbort(failure) || isJudged) {
             return failure;
         }
-        
-boolean hidesViolation = Stream.of(failure.getSuppressed())
+
+        boolean hidesViolation = Stream.of(failure.getSuppressed())
                 .anyMatch(later -> later instanceof AssertionError && !isOfTiming(later));
         if (isOfTiming(failure) && !hidesViolation) {
             return new StalledConnectionError(Story.reason(failure), failure);
@@ -51,6 +51,6 @@ boolean hidesViolation = Stream.of(failure.getSuppressed())
                 || failure instanceof ConditionTimeoutException
                 || failure instanceof ClientException
                 || failure instanceof MachineException
- || failure instanceof IOException;
+                || failure instanceof IOException;
     }
 }

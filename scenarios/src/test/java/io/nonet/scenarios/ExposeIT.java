@@ -152,7 +152,8 @@ class ExposeIT {
                         .listContainersCmd()
                         .withLabelFilter(Map.of(Labels.CLUSTER, cluster.name()))
                         .exec())
-.as("the nodes and the relay").hasSize(Machine.all(cluster).size() + 1);
+                .as("the nodes and the relay")
+                .hasSize(Machine.all(cluster).size() + 1);
 
         int port = payments.getAddress().getPort();
         InetSocketAddress address = cluster.expose("db", db, 5432);

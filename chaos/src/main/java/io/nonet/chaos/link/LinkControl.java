@@ -267,7 +267,9 @@ public final class LinkControl {
             commands.add(SavedFaults.command(machine, state));
             List<Proxy> assumed = was.orElse(state).proxies();
             boolean changesProxies = was.isEmpty() || !assumed.equals(state.proxies());
- if (changesProxies ? new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands) : allSucceed(machine, commands)) {
+            if (changesProxies
+                    ? new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands)
+                    : allSucceed(machine, commands)) {
                 return;
             }
             List<Runnable> steps = new ArrayList<>(List.of(save(node, state)));
@@ -279,7 +281,8 @@ public final class LinkControl {
     }
 
     private static boolean allSucceed(Machine machine, List<List<String>> commands) {
-        return machine.exec(COMMAND, Toxiproxy.inShell(Toxiproxy.oneAfterAnother(commands))).succeeded();
+        return machine.exec(COMMAND, Toxiproxy.inShell(Toxiproxy.oneAfterAnother(commands)))
+                .succeeded();
     }
 
     /** If Toxiproxy fails or hangs, restarts it, and tries once more. */

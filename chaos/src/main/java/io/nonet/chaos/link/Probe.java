@@ -128,7 +128,8 @@ record Probe(Link link, Method method, int size) {
 
     private Result fromHost(Cluster cluster, Duration limit) {
         Machine machine = Machine.of(cluster, link.to());
-        // Also updates its ports, which change in a cluster of an earlier release if another process restarts the machine.
+        // Also updates its ports, which change in a cluster of an earlier release if another process restarts the
+        // machine.
         machine.isUp();
         // The way to a distant machine is no part of the link.
         Duration way = machine.roundTrip();

@@ -1,9 +1,9 @@
 package io.nonet.chaos.link;
 
-import io.nonet.cluster.ExecResult;
 import io.nonet.chaos.link.LinkControl.NodeState;
 import io.nonet.chaos.link.Toxiproxy.Proxy;
 import io.nonet.chaos.link.internal.LinkException;
+import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ShellWord;
@@ -62,8 +62,10 @@ final class SavedFaults {
     /** Whether a machine would start without faults: it has saved none, or this clean state. False if it does not answer. */
     static boolean areClean(Machine machine, NodeState clean) {
         try {
-            ExecResult saved = machine.exec(LinkControl.COMMAND, List.of("sh", "-c", "[ ! -e $0 ] || exec cat $0", Links.FAULTS));
-            return saved.succeeded() && (saved.stdout().isEmpty() || saved.stdout().equals(script(machine, clean)));
+            ExecResult saved =
+                    machine.exec(LinkControl.COMMAND, List.of("sh", "-c", "[ ! -e $0 ] || exec cat $0", Links.FAULTS));
+            return saved.succeeded()
+                    && (saved.stdout().isEmpty() || saved.stdout().equals(script(machine, clean)));
         } catch (MachineException e) {
             return false;
         }

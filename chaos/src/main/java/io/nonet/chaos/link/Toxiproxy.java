@@ -1,6 +1,5 @@
 package io.nonet.chaos.link;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +144,7 @@ record Toxiproxy(Machine machine) {
         List<String> command = new ArrayList<>(List.of("{"));
         command.addAll(oneAfterAnother(others));
         command.add("; } >&2 & " + Links.AS_CONTROLLER + " curl --fail-early");
-String options = "-sS --noproxy '*' -m " + (limit.toMillis() / 1000.0) + " ";
+        String options = "-sS --noproxy '*' -m " + (limit.toMillis() / 1000.0) + " ";
         for (Call call : calls) {
             command.add(options + "-o /dev/null -X " + call.method()
                     + (call.body() == null ? "" : " -d " + ShellWord.of(json(call.body()))) + " "
@@ -179,7 +179,8 @@ String options = "-sS --noproxy '*' -m " + (limit.toMillis() / 1000.0) + " ";
 
     /** The command that runs a shell's line. It passes it word by word, since Linux limits the length of one argument. */
     static List<String> inShell(List<String> line) {
-        return Stream.concat(Stream.of("sh", "-c", "eval \"$*\"", "sh"), line.stream()).toList();
+        return Stream.concat(Stream.of("sh", "-c", "eval \"$*\"", "sh"), line.stream())
+                .toList();
     }
 
     private LinkException failed(String what, @Nullable Throwable cause) {

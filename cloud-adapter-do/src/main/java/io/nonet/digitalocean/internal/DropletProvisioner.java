@@ -549,7 +549,6 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         return SshMachine.openSshArguments(state.keyFile(), state.hostKeys(), host, command);
     }
 
-
     private Path project() {
         return workingDirectory.toAbsolutePath().normalize();
     }

@@ -1,12 +1,12 @@
 package io.nonet.digitalocean.internal;
 
-import io.nonet.cluster.internal.ClusterDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
@@ -183,7 +183,8 @@ class DropletProvisionerTest {
     @Test
     void destroyDeletesTheTunnelFolder() throws IOException {
         provisioner.reserve(Topology.nineNodes(), lease());
-        Path tunnels = Files.createDirectory(ClusterDirectory.of(folder, "nonet").tunnels());
+        Path tunnels =
+                Files.createDirectory(ClusterDirectory.of(folder, "nonet").tunnels());
         Files.writeString(tunnels.resolve("consul-0.json"), "{}");
         provisioner.destroy("nonet");
         assertThat(folder.resolve(".nonet")).doesNotExist();

@@ -547,7 +547,7 @@ public record ClusterDirectory(Path path) {
                 Files.deleteIfExists(Path.of(file + NEXT));
             }
             deleteWithFiles(tokens());
- deleteWithFiles(tunnels());
+            deleteWithFiles(tunnels());
         } catch (IOException e) {
             throw EnvironmentUnusableException.unremovable(path, e);
         }

@@ -21,7 +21,8 @@ public final class FileArchive {
     public static final int ROOT = 0;
 
     /** The command with which a machine unpacks the files that it reads as its input. */
-    public static final List<String> UNPACK = List.of("tar", "--extract", "--preserve-permissions", "--no-overwrite-dir", "--directory=/");
+    public static final List<String> UNPACK =
+            List.of("tar", "--extract", "--preserve-permissions", "--no-overwrite-dir", "--directory=/");
 
     private static final long MAX_BYTES = 256 << 20;
 

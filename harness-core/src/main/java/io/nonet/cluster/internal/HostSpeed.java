@@ -37,7 +37,8 @@ public record HostSpeed(Duration took, Duration usual) {
     /** The time limit for a message: {@code 20 s}, or {@code 200 s (extended: commands take 1.0 s there)}. */
     public String words(Duration limit) {
         String extended = " (extended: commands take "
-                + (took.toMillis() < 100 ? took.toMillis() + " ms" : Math.round(took.toMillis() / 100.0) / 10.0 + " s") + " there)";
+                + (took.toMillis() < 100 ? took.toMillis() + " ms" : Math.round(took.toMillis() / 100.0) / 10.0 + " s")
+                + " there)";
         return stretch(limit).toSeconds() + " s" + (factor() == 1 ? "" : extended);
     }
 

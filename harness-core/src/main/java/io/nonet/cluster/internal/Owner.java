@@ -77,7 +77,9 @@ public record Owner(String host, long process, long startedMillis) {
 
     /** Returns this owner as its {@link #mark} shows it: a container may have the name of this host, and other processes. */
     public Owner withMark(String mark) {
-        return isOnThisHost() && isElsewhere(mark) ? new Owner(host + " (another container or user)", process, startedMillis) : this;
+        return isOnThisHost() && isElsewhere(mark)
+                ? new Owner(host + " (another container or user)", process, startedMillis)
+                : this;
     }
 
     private static final class ThisProcess {

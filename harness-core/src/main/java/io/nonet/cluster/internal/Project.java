@@ -195,20 +195,22 @@ public record Project(Path folder) {
                         throw new EnvironmentUnusableException(
                                 ownerOf(other) + " Nothing was removed.",
                                 isOfAnotherHost(other)
- ? "If nobody uses it any more, remove it with nonet sweep --all --name " + name + "."
- : "Check the name and your folder; nonet list shows the folder of each cluster.");
+                                        ? "If nobody uses it any more, remove it with nonet sweep --all --name " + name
+                                                + "."
+                                        : "Check the name and your folder; nonet list shows the folder of each cluster.");
                     }
                     return other;
                 }));
     }
 
     /** Whether the folder from which it was launched was deleted or moved. That of another host or container is only out of sight. */
- public static boolean hasLostItsProject(ProvisionedCluster cluster) { return folderOf(cluster).filter(Files::notExists).isPresent() && !isOfAnotherHost(cluster);
-}
+    public static boolean hasLostItsProject(ProvisionedCluster cluster) {
+        return folderOf(cluster).filter(Files::notExists).isPresent() && !isOfAnotherHost(cluster);
+    }
 
-/** Whether it was launched on another host, or in another container. */
-public static boolean isOfAnotherHost(ProvisionedCluster cluster) {
- return cluster.lease().filter(lease -> !lease.owner().isOnThisHost()).isPresent();
+    /** Whether it was launched on another host, or in another container. */
+    public static boolean isOfAnotherHost(ProvisionedCluster cluster) {
+        return cluster.lease().filter(lease -> !lease.owner().isOnThisHost()).isPresent();
     }
 
     /** A sentence that names the folder of another project's cluster. */

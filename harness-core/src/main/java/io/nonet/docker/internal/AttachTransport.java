@@ -1,12 +1,12 @@
 package io.nonet.docker.internal;
 
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import io.nonet.stream.internal.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 
 /** Starts a container whose first process is {@code streams.pl}. The engine removes it when its stream ends, also if this process is killed. */
 record AttachTransport(Engine engine, String container) implements Transport {

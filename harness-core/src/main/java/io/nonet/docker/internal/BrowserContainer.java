@@ -1,33 +1,25 @@
 package io.nonet.docker.internal;
 
-import java.util.Optional;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import io.nonet.stream.internal.Tunnel;
-import io.nonet.stream.internal.RemoteSockets;
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Listening;
+import io.nonet.stream.internal.RemoteSockets;
+import io.nonet.stream.internal.Tunnel;
 import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -48,7 +40,6 @@ public final class BrowserContainer implements AutoCloseable {
     private static final String STARTED = "ChromeDriver was started successfully";
     private static final String LOOPBACK = "127.0.0.1";
     private static final int GATE_PORT = 9514;
-    
 
     /** It logs no request, since its path has the secret. */
     private static final String GATE = """
@@ -83,9 +74,11 @@ public final class BrowserContainer implements AutoCloseable {
     private BrowserContainer(Engine engine, SideContainer container) {
         String name = container.networkName();
         this.container = container;
-        this.link = new ContainerLink(engine.connection, name, new ExecTransport(engine, name, ":", Duration.ofSeconds(2)));
+        this.link =
+                new ContainerLink(engine.connection, name, new ExecTransport(engine, name, ":", Duration.ofSeconds(2)));
         try {
-            this.gate = new Tunnel(() -> link.current().map(streams -> new Tunnel.Way(streams, LOOPBACK, GATE_PORT)), false);
+            this.gate = new Tunnel(
+                    () -> link.current().map(streams -> new Tunnel.Way(streams, LOOPBACK, GATE_PORT)), false);
         } catch (IOException e) {
             container.close();
             throw new UncheckedIOException("Cannot listen on 127.0.0.1 for the browser: " + e.getMessage(), e);
@@ -103,13 +96,14 @@ public final class BrowserContainer implements AutoCloseable {
      */
     public static BrowserContainer start(String cluster, String name, List<MachineFile> files) {
         Engine engine = Engine.connect();
- requireImage(engine.docker);
- HostConfig host = HostConfig.newHostConfig()
-.withCapDrop(Capability.ALL)
+        requireImage(engine.docker);
+        HostConfig host = HostConfig.newHostConfig()
+                .withCapDrop(Capability.ALL)
                 .withSecurityOpts(List.of("no-new-privileges", "seccomp=" + SECCOMP_PROFILE));
-        var container = SideContainer.create(engine.docker, cluster, name, IMAGE, creating -> creating.withHostConfig(host));
- BrowserContainer browser = new BrowserContainer(engine, container);
-List<MachineFile> all = new ArrayList<>(files);
+        var container =
+                SideContainer.create(engine.docker, cluster, name, IMAGE, creating -> creating.withHostConfig(host));
+        BrowserContainer browser = new BrowserContainer(engine, container);
+        List<MachineFile> all = new ArrayList<>(files);
         all.add(new MachineFile("/etc/browser/nginx.conf", GATE.formatted(GATE_PORT, browser.secret), 0600));
         container.startWith(all, USER, () -> container.log().contains(STARTED) && browser.gateListens());
         return browser;
@@ -118,7 +112,7 @@ List<MachineFile> all = new ArrayList<>(files);
     private boolean gateListens() {
         try (RemoteSockets sockets = new RemoteSockets(_ -> Optional.of(link.connect()));
                 Socket socket = sockets.create(Duration.ZERO)) {
-            socket.connect(new InetSocketAddress(LOOPBACK, GATE_PORT));
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), GATE_PORT));
             return true;
         } catch (IOException e) {
             return false;
@@ -138,8 +132,7 @@ List<MachineFile> all = new ArrayList<>(files);
 
     /** The address of ChromeDriver, for WebDriver clients on this host. Its path is a secret. */
     public URI driver() {
-        return URI.create(
-                "http://" + LOOPBACK + ":" + gate.port() + "/" + secret);
+        return URI.create("http://" + LOOPBACK + ":" + gate.port() + "/" + secret);
     }
 
     /**
@@ -150,7 +143,12 @@ List<MachineFile> all = new ArrayList<>(files);
     public void allow(URI page) {
         tunnels.computeIfAbsent(page.getPort(), port -> {
             try {
-                return GatewayTunnel.open("port " + port, link.connect(), LOOPBACK, port, () -> new Socket(LOOPBACK, port));
+                return GatewayTunnel.open(
+                        "port " + port,
+                        link.connect(),
+                        LOOPBACK,
+                        port,
+                        () -> new Socket(InetAddress.ofLiteral(LOOPBACK), port));
             } catch (IOException | DockerException e) {
                 throw new EnvironmentUnusableException(
                         "The browser cannot reach port " + port + " of this host: " + e.getMessage() + ".",
@@ -168,7 +166,7 @@ List<MachineFile> all = new ArrayList<>(files);
     @Override
     public void close() {
         gate.close();
- link.drop();
+        link.drop();
         container.close();
     }
 }

@@ -1,18 +1,19 @@
 package io.nonet.docker.internal;
 
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
+import com.github.dockerjava.api.exception.NotFoundException;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.stream.internal.Tunnel;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import com.github.dockerjava.api.exception.NotFoundException;
-import io.nonet.stream.internal.Tunnel;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The ports on this computer that lead to the containers of one cluster. They are this process's own, and pass the cluster's {@link
@@ -67,7 +68,8 @@ final class ClusterAccess {
             return true;
         }
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress("127.0.0.1", somePublishedPort), CONNECT_MILLIS);
+            socket.connect(
+                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), somePublishedPort), CONNECT_MILLIS);
             hasSeenPublishedPort = true;
             return true;
         } catch (IOException e) {
@@ -92,7 +94,9 @@ final class ClusterAccess {
             return new Tunnel(() -> way(name, port), false);
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot listen on 127.0.0.1 for " + name + ": " + e.getMessage() + ".", "Raise the limit of open files: ulimit -n.", e);
+                    "Cannot listen on 127.0.0.1 for " + name + ": " + e.getMessage() + ".",
+                    "Raise the limit of open files: ulimit -n.",
+                    e);
         }
     }
 
@@ -105,7 +109,14 @@ final class ClusterAccess {
 
     private boolean runs(String container) {
         try {
-            saw(container, Boolean.TRUE.equals(engine.docker.inspectContainerCmd(container).exec().getState().getRunning()), List.of());
+            saw(
+                    container,
+                    Boolean.TRUE.equals(engine.docker
+                            .inspectContainerCmd(container)
+                            .exec()
+                            .getState()
+                            .getRunning()),
+                    List.of());
             return !stopped.contains(container);
         } catch (NotFoundException e) {
             return false;

@@ -1,7 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.util.HashMap;
-import java.util.function.Supplier;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.DockerException;
@@ -23,11 +21,13 @@ import io.nonet.topology.internal.Addresses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -88,12 +88,15 @@ record ClusterResources(
 
     static ClusterResources withLabel(DockerClient docker, String cluster, String label) {
         List<String> filter = List.of(label);
-        Supplier<List<Container>> containers = Parallel.begin(docker.listContainersCmd().withShowAll(true).withLabelFilter(filter)::exec);
-        Supplier<List<Network>> networks = Parallel.begin(docker.listNetworksCmd().withFilter("label", filter)::exec);
+        Supplier<List<Container>> containers =
+                Parallel.begin(docker.listContainersCmd().withShowAll(true).withLabelFilter(filter)::exec);
+        Supplier<List<Network>> networks =
+                Parallel.begin(docker.listNetworksCmd().withFilter("label", filter)::exec);
         try {
-            List<InspectVolumeResponse> found = docker.listVolumesCmd().withFilter("label", filter).exec().getVolumes();
+            List<InspectVolumeResponse> found =
+                    docker.listVolumesCmd().withFilter("label", filter).exec().getVolumes();
             return new ClusterResources(cluster, containers.get(), found == null ? List.of() : found, networks.get());
-} catch (DockerException e) {
+        } catch (DockerException e) {
             String answer = String.valueOf(e.getMessage()).strip();
             throw new EnvironmentUnusableException(
                     "Cannot list Docker resources: " + answer, "Check the engine's log.", e);
@@ -129,7 +132,7 @@ record ClusterResources(
     List<Machine> machines(Engine engine, Topology topology, Addresses addresses) {
         List<Machine> machines = new ArrayList<>();
         HostPorts reserved = ports();
- ClusterAccess access = engine.access(this);
+        ClusterAccess access = engine.access(this);
         for (NodeSpec node : topology.nodes()) {
             for (Container container : containers) {
                 if (node.name().equals(container.getLabels().get(Labels.NODE))) {
@@ -144,8 +147,9 @@ record ClusterResources(
                             addresses.of(node),
                             HostPorts.apis(topology, node),
                             new AtomicReference<>(ports),
-                            Optional.of(reserved).filter(_ -> !container.getLabels().containsKey(Labels.UNPUBLISHED))));
-}
+                            Optional.of(reserved)
+                                    .filter(_ -> !container.getLabels().containsKey(Labels.UNPUBLISHED))));
+                }
             }
         }
         return machines;
@@ -178,7 +182,10 @@ record ClusterResources(
 
     /** The id of the image of a node; empty if no node has a container. */
     Optional<String> nodeImage() {
-        return containers.stream().filter(container -> container.getLabels().containsKey(Labels.NODE)).map(Container::getImageId).findFirst();
+        return containers.stream()
+                .filter(container -> container.getLabels().containsKey(Labels.NODE))
+                .map(Container::getImageId)
+                .findFirst();
     }
 
     Optional<Container> relay() {
@@ -282,7 +289,9 @@ record ClusterResources(
         List<StoreVolume> emptyStores = StoreVolume.emptyIn(docker, containers);
         Waiting.uninterruptibly(() -> {
             // A process that still uses the relay makes a new one, as long as there are nodes.
-            List<Container> relayLast = containers.stream().sorted(Comparator.comparing(ClusterResources::isRelay)).toList();
+            List<Container> relayLast = containers.stream()
+                    .sorted(Comparator.comparing(ClusterResources::isRelay))
+                    .toList();
             Parallel.forEach(PARALLEL, relayLast, container -> Removal.ofContainer(docker, container.getId()));
             awaitContainersGone(docker);
         });

@@ -1,27 +1,27 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.core.ConditionTimeoutException;
-import java.time.Duration;
-import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.HostSpeed;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import io.nonet.cluster.MachineException;
-import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
-import org.awaitility.core.TerminalFailureException;
-import io.nonet.cluster.internal.Waiting;
 import static java.util.Objects.requireNonNull;
 
 import com.github.dockerjava.api.exception.DockerException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.stream.internal.Latency;
 import io.nonet.stream.internal.LostException;
 import io.nonet.stream.internal.Streams;
 import io.nonet.stream.internal.Transport;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** The streams to one container. It connects when needed, so a stream that breaks fails only what was under way. Thread-safe. */
 final class ContainerLink {
@@ -33,7 +33,7 @@ final class ContainerLink {
 
     private static final Duration SILENCE_LIMIT = Duration.ofSeconds(10);
 
-/** The command {@code true} takes 2 to 4 ms. */
+    /** The command {@code true} takes 2 to 4 ms. */
     private static final Duration USUAL_COMMAND = Duration.ofMillis(10);
 
     /** Static, because all containers run on the same host. */
@@ -103,10 +103,13 @@ final class ContainerLink {
         }
     }
 
-    private ExecResult run(Streams through, Duration limit, List<String> command, InputStream input) throws IOException {
+    private ExecResult run(Streams through, Duration limit, List<String> command, InputStream input)
+            throws IOException {
         long start = System.nanoTime();
-        Streams.Ending ending = through.run(command, input, () -> hostSpeed().stretch(limit), EngineHttpClient.TO_ANSWER);
-        Duration took = Duration.ofNanos(Math.max(1, System.nanoTime() - start - latency.roundTrip().toNanos()));
+        Streams.Ending ending =
+                through.run(command, input, () -> hostSpeed().stretch(limit), EngineHttpClient.TO_ANSWER);
+        Duration took = Duration.ofNanos(
+                Math.max(1, System.nanoTime() - start - latency.roundTrip().toNanos()));
         SPEED.accumulateAndGet(new HostSpeed(took, USUAL_COMMAND), HostSpeed::faster);
         return new ExecResult(ending.exitCode(), ending.stdout(), ending.stderr());
     }
@@ -131,13 +134,15 @@ final class ContainerLink {
             }
             engine.requireAnswer();
             if (e instanceof SocketTimeoutException) {
-                throw new MachineException(name, quoted + " did not end within " + hostSpeed().words(limit), e);
+                throw new MachineException(
+                        name, quoted + " did not end within " + hostSpeed().words(limit), e);
             }
             throw new MachineException(
                     name,
                     e instanceof LostException
                             ? "its stream from the engine has broken, so " + quoted + " may or may not have run"
-                            : "cannot run " + quoted + ": " + String.valueOf(e.getMessage()).strip(),
+                            : "cannot run " + quoted + ": "
+                                    + String.valueOf(e.getMessage()).strip(),
                     e);
         }
     }

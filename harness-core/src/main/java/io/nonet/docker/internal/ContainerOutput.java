@@ -6,24 +6,16 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Frame;
-import com.github.dockerjava.api.model.StreamType;
-import io.nonet.cluster.ExecResult;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The output of a container's main command. */
 class ContainerOutput extends ResultCallback.Adapter<Frame> {
     private static final int LOG_LINES = 200;
 
     private final Queue<Frame> frames = new ConcurrentLinkedQueue<>();
-    
 
     /** The last lines that a container's main command wrote to stdout and stderr, or why they are not available. */
     static String log(DockerClient docker, String container) {

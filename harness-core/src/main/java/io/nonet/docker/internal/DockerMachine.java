@@ -1,13 +1,10 @@
 package io.nonet.docker.internal;
 
-import java.util.function.Supplier;
-import io.nonet.stream.internal.Streams;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
@@ -20,6 +17,7 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.stream.internal.Streams;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -36,9 +34,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.tools.tar.TarInputStream;
@@ -68,12 +66,11 @@ record DockerMachine(
     private static final String OFF = "/dev/nonet-off";
 
     private static final Duration TO_ANSWER = Duration.ofMillis(100);
-private static final Duration FILES_LIMIT = Duration.ofSeconds(60);
-private static final Duration PING_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration FILES_LIMIT = Duration.ofSeconds(60);
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(2);
 
-private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    
     private static final int NOT_SILENCED = 111;
 
     /**
@@ -146,21 +143,27 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private URI url(Port port) {
         int local = hasLastingPorts()
-                ? requireNonNull(ports.get()).getOrDefault(port.number(), reserved.flatMap(own -> own.find(node, port.number())).orElse(CLOSED_PORT))
+                ? requireNonNull(ports.get())
+                        .getOrDefault(
+                                port.number(),
+                                reserved.flatMap(own -> own.find(node, port.number()))
+                                        .orElse(CLOSED_PORT))
                 : access.port(node.name(), port.number());
         return URI.create("https://127.0.0.1:" + local);
     }
 
     private ContainerLink link() {
-        return engine.link(id, () -> new ContainerLink(
-                engine.connection,
-                node.name(),
-                new ExecTransport(engine, id, "[ ! -e " + OFF + " ] || exit", PING_INTERVAL),
-                () -> {
-                    if (!isUp()) {
-                        throw new MachineException(node.name(), "the machine is down");
-                    }
-                }));
+        return engine.link(
+                id,
+                () -> new ContainerLink(
+                        engine.connection,
+                        node.name(),
+                        new ExecTransport(engine, id, "[ ! -e " + OFF + " ] || exit", PING_INTERVAL),
+                        () -> {
+                            if (!isUp()) {
+                                throw new MachineException(node.name(), "the machine is down");
+                            }
+                        }));
     }
 
     @Override
@@ -193,7 +196,8 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
     }
 
     private String cluster() {
-        return requireNonNull(docker().inspectContainerCmd(id).exec().getConfig().getLabels())
+        return requireNonNull(
+                        docker().inspectContainerCmd(id).exec().getConfig().getLabels())
                 .getOrDefault(Labels.CLUSTER, "");
     }
 
@@ -246,8 +250,8 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
     public String log(Service service, int lines) {
         String path = "/var/log/nonet/" + service.label();
         // The engine returns the folder in a tar archive. After a power cut, svlogd begins a new file.
-        try (var tar =
-                new TarInputStream(docker().copyArchiveFromContainerCmd(id, path).exec())) {
+        try (var tar = new TarInputStream(
+                docker().copyArchiveFromContainerCmd(id, path).exec())) {
             Map<String, String> byAge = new TreeMap<>();
             for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.getName().matches(".*/(@.*|current)")) {
@@ -268,7 +272,11 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
     public boolean isUp() {
         boolean keepsItsPorts = reserved.filter(HostPorts.NONE::equals).isEmpty();
         Duration limit = TO_ANSWER.plus(link().latency.roundTrip());
-        return (keepsItsPorts && link().current().filter(streams -> streams.answer(limit)).isPresent()) || isUpByTheEngine();
+        return (keepsItsPorts
+                        && link().current()
+                                .filter(streams -> streams.answer(limit))
+                                .isPresent())
+                || isUpByTheEngine();
     }
 
     private boolean isUpByTheEngine() {
@@ -308,9 +316,13 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
     /** Empty if the container is gone. */
     private Optional<InspectContainerResponse> inspect() {
         try {
-            InspectContainerResponse container = docker().inspectContainerCmd(id).exec();
+            InspectContainerResponse container =
+                    docker().inspectContainerCmd(id).exec();
             ports.set(ports(container));
- access.saw(id, Boolean.TRUE.equals(container.getState().getRunning()), ports(container).values());
+            access.saw(
+                    id,
+                    Boolean.TRUE.equals(container.getState().getRunning()),
+                    ports(container).values());
             return Optional.of(container);
         } catch (NotFoundException e) {
             return Optional.empty();
@@ -327,8 +339,8 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
                         .awaitCompletion(hostSpeed().stretch(LIMIT).toSeconds(), TimeUnit.SECONDS);
             }
             link().drop();
- access.disconnect(node.name());
- rename(name -> name.replace(offMark(), ""));
+            access.disconnect(node.name());
+            rename(name -> name.replace(offMark(), ""));
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -351,14 +363,16 @@ private static final Duration LIMIT = Duration.ofSeconds(20);
     @Override
     public Optional<String> cutPower(List<String> lastLook) {
         String refusing = apis.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        List<String> command = new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(refusing, NOT_SILENCED, OFF), "sh"));
-command.addAll(lastLook);
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", CUT_POWER.formatted(refusing, NOT_SILENCED, OFF), "sh"));
+        command.addAll(lastLook);
         ExecResult cut = exec(LIMIT, command);
         if (cut.exitCode() == NOT_SILENCED) {
             throw new MachineException(node.name(), "cannot be powered off: nft " + cut.ending());
         }
         link().drop();
- try { rename(name -> name + offMark());
+        try {
+            rename(name -> name + offMark());
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot be powered off: " + e.getMessage(), e);
         }
@@ -388,7 +402,8 @@ command.addAll(lastLook);
 
     private boolean hasLostPower() {
         List<String> isOff = List.of("test", "-e", OFF);
-        ContainerLink anyway = new ContainerLink(engine.connection, node.name(), new ExecTransport(engine, id, ":", PING_INTERVAL));
+        ContainerLink anyway =
+                new ContainerLink(engine.connection, node.name(), new ExecTransport(engine, id, ":", PING_INTERVAL));
         try {
             return anyway.exec(LIMIT, isOff, InputStream.nullInputStream()).succeeded();
         } finally {

@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -12,7 +11,6 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -39,7 +37,8 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
         try {
             resources.ports().reserve(engine, preflight.get().mayShareLoopback(), topology, ports -> {
                 labels.put(Labels.PORTS, ports.label());
-                engine.docker.createVolumeCmd()
+                engine.docker
+                        .createVolumeCmd()
                         .withName(topology.name() + "-nodes-" + number)
                         .withLabels(labels)
                         .exec();
@@ -53,7 +52,12 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
     public Machine create(Topology topology, NodeSpec node, String address, List<MachineFile> files) {
         ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
         var container = new MachineContainer(
-                engine.docker, topology, node, address, resources.portsToPublish(), Labels.ofNode(resources.commonLabels(), node));
+                engine.docker,
+                topology,
+                node,
+                address,
+                resources.portsToPublish(),
+                Labels.ofNode(resources.commonLabels(), node));
         try {
             container.create(preflight.get().withheldCapabilities());
             container.start(any -> GatewayContainers.admitting(engine.docker, topology::name, files));
@@ -71,17 +75,20 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
         var address =
                 new ContainerNetwork.Ipam().withIpv4Address(addresses(cluster).of(node));
         try {
-            if (!engine.docker.inspectContainerCmd(container)
+            if (!engine.docker
+                    .inspectContainerCmd(container)
                     .exec()
                     .getNetworkSettings()
                     .getNetworks()
                     .isEmpty()) {
-                engine.docker.disconnectFromNetworkCmd()
+                engine.docker
+                        .disconnectFromNetworkCmd()
                         .withNetworkId(cluster)
                         .withContainerId(container)
                         .exec();
             }
-            engine.docker.connectToNetworkCmd()
+            engine.docker
+                    .connectToNetworkCmd()
                     .withNetworkId(cluster)
                     .withContainerId(container)
                     .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
@@ -95,8 +102,8 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
     @Override
     public void remove(String cluster, NodeSpec node) {
         ClusterResources resources = ClusterResources.find(engine.docker, cluster);
- resources.removeNode(engine.docker, node.name());
- engine.access(resources).disconnect(node.name());
+        resources.removeNode(engine.docker, node.name());
+        engine.access(resources).disconnect(node.name());
     }
 
     @Override

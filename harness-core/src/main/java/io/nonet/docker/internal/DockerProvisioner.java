@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.util.function.Supplier;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.dockerjava.api.DockerClient;
@@ -29,9 +28,6 @@ import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
-import java.net.InterfaceAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +62,8 @@ public final class DockerProvisioner implements Provisioner {
     private final Set<List<Object>> validated = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> extraLabels;
- private final boolean withRyuk;
- private final Supplier<EngineConnection> finder;
+    private final boolean withRyuk;
+    private final Supplier<EngineConnection> finder;
     private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
     private final Set<String> preparedVaults = ConcurrentHashMap.newKeySet();
     /** Not that of the engine, whose first call takes half a second. */
@@ -76,8 +73,8 @@ public final class DockerProvisioner implements Provisioner {
     private @Nullable Engine engine;
 
     DockerProvisioner(Supplier<EngineConnection> finder, Map<String, String> extraLabels, boolean withRyuk) {
- this.finder = finder;
- this.withRyuk = withRyuk;
+        this.finder = finder;
+        this.withRyuk = withRyuk;
         this.extraLabels = Map.copyOf(extraLabels);
     }
 
@@ -209,7 +206,8 @@ public final class DockerProvisioner implements Provisioner {
             networks.userOf(wanted).ifPresent(other -> {
                 throw subnetInUse(wanted, other);
             });
-            return createNetwork(topology, wanted, lease, networks).orElseThrow(() -> subnetInUse(wanted, "another network"));
+            return createNetwork(topology, wanted, lease, networks)
+                    .orElseThrow(() -> subnetInUse(wanted, "another network"));
         }
         // Begins at a subnet that depends on the name, so different clusters rarely try the same one.
         int start = Math.floorMod(topology.name().hashCode() * 31, SUBNETS);
@@ -248,7 +246,8 @@ public final class DockerProvisioner implements Provisioner {
                 labels.put(Labels.PORTS, ports.label());
                 docker().createNetworkCmd()
                         .withName(topology.name())
-                        .withDriver("bridge").withOptions(others.options())
+                        .withDriver("bridge")
+                        .withOptions(others.options())
                         .withCheckDuplicate(true)
                         .withIpam(new Network.Ipam().withConfig(range))
                         .withLabels(labels)
@@ -349,16 +348,17 @@ public final class DockerProvisioner implements Provisioner {
             starts.add(() -> startRelay(reserved, topology));
         }
         // Servers come first, so that they elect a leader while clients are created.
-        topology.nodes().forEach(node -> starts.add(() -> {
-            Map<String, String> labels = Labels.ofNode(labels(topology.name(), lease), node);
-            var container = new MachineContainer(docker(), topology, node, addresses.of(node), ports, labels);
-            container.create(withheld);
-            container.start(files);
-            started.accept(node);
-        }));
+        topology.nodes()
+                .forEach(node -> starts.add(() -> {
+                    Map<String, String> labels = Labels.ofNode(labels(topology.name(), lease), node);
+                    var container = new MachineContainer(docker(), topology, node, addresses.of(node), ports, labels);
+                    container.create(withheld);
+                    container.start(files);
+                    started.accept(node);
+                }));
         // If this fails, it throws once no call is in progress any more, so that a removal finds all containers.
         Waiting.uninterruptibly(() -> Parallel.forEach(PARALLEL, starts, Runnable::run));
-ClusterResources created = ClusterResources.find(docker(), topology.name());
+        ClusterResources created = ClusterResources.find(docker(), topology.name());
         if (created.count() == 0) {
             throw new EnvironmentUnusableException(
                     "The machines of cluster " + topology.name() + " disappeared while they were starting.",
@@ -370,10 +370,13 @@ ClusterResources created = ClusterResources.find(docker(), topology.name());
     private void startRelay(ClusterResources reserved, Topology topology) {
         RelayContainer relay = connected().access(reserved).relay;
         try {
-            relay.create(reserved, MachineImage.name(topology.versions(topology.nodes().getFirst())));
+            relay.create(
+                    reserved,
+                    MachineImage.name(topology.versions(topology.nodes().getFirst())));
         } catch (DockerException e) {
             throw new EnvironmentUnusableException(
-                    "The engine cannot create a container for cluster " + topology.name() + ": " + String.valueOf(e.getMessage()).strip(),
+                    "The engine cannot create a container for cluster " + topology.name() + ": "
+                            + String.valueOf(e.getMessage()).strip(),
                     "Check the engine's log, and its free disk space.",
                     e);
         }
@@ -413,7 +416,7 @@ ClusterResources created = ClusterResources.find(docker(), topology.name());
     @Override
     public int destroy(String cluster) {
         connected().leave(ClusterResources.find(docker(), cluster));
- return ClusterResources.destroy(docker(), cluster);
+        return ClusterResources.destroy(docker(), cluster);
     }
 
     /** Checks all that a cluster of this topology needs. If this process cannot check the kernel, a temporary container does. */

@@ -1,10 +1,10 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
+import com.github.dockerjava.api.DockerClient;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import com.github.dockerjava.api.DockerClient;
 
 /** A Docker engine, and what this process keeps open to its containers. Thread-safe. */
 final class Engine {
@@ -33,14 +33,19 @@ final class Engine {
     }
 
     ClusterAccess access(ClusterResources cluster) {
-        String network = cluster.networks().isEmpty() ? "" : cluster.networks().getFirst().getId();
-        return clusters.computeIfAbsent(cluster.cluster() + " " + network, _ -> new ClusterAccess(this, cluster.cluster(), network));
+        String network = cluster.networks().isEmpty()
+                ? ""
+                : cluster.networks().getFirst().getId();
+        return clusters.computeIfAbsent(
+                cluster.cluster() + " " + network, _ -> new ClusterAccess(this, cluster.cluster(), network));
     }
 
     /** Closes this process's ports and streams for a cluster that it is about to remove. */
     void leave(ClusterResources cluster) {
         access(cluster).close();
         clusters.keySet().removeIf(key -> key.startsWith(cluster.cluster() + " "));
-        cluster.containers().forEach(container -> Optional.ofNullable(links.remove(container.getId())).ifPresent(ContainerLink::drop));
+        cluster.containers()
+                .forEach(container ->
+                        Optional.ofNullable(links.remove(container.getId())).ifPresent(ContainerLink::drop));
     }
 }

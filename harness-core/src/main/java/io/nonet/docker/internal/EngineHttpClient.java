@@ -1,23 +1,24 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.net.URI;
 import static java.util.Objects.requireNonNull;
+
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.SSLConfig;
+import io.nonet.cluster.EnvironmentUnusableException;
+import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Throws {@link EnvironmentUnusableException} if the engine is lost or has stalled; docker-java has no exception type for this. Once that
@@ -25,7 +26,8 @@ import java.net.SocketTimeoutException;
  *
  * <p>If the calling thread was interrupted, it passes on the original exception: the engine may be fine.
  */
-record EngineHttpClient(DockerHttpClient http, URI host, @Nullable SSLConfig tls) implements DockerHttpClient {
+record EngineHttpClient(
+        DockerHttpClient http, URI host, @Nullable SSLConfig tls) implements DockerHttpClient {
     /** A busy engine may take long for a call, but answers a ping at once. */
     private static final Duration BEFORE_PING = Duration.ofSeconds(5);
 
@@ -39,7 +41,10 @@ record EngineHttpClient(DockerHttpClient http, URI host, @Nullable SSLConfig tls
             requireAnswer(host, tls);
         }
         // Otherwise the engine compresses the files of a container, which takes ten times as long as sending them.
-        Request plain = Request.builder().from(request).putHeader("Accept-Encoding", "identity").build();
+        Request plain = Request.builder()
+                .from(request)
+                .putHeader("Accept-Encoding", "identity")
+                .build();
         FutureTask<Response> call = new FutureTask<>(() -> http.execute(plain));
         try {
             if (Thread.interrupted()) {
@@ -81,7 +86,8 @@ record EngineHttpClient(DockerHttpClient http, URI host, @Nullable SSLConfig tls
         } catch (SocketTimeoutException e) {
             STALLED.add(host);
             throw new EnvironmentUnusableException(
-                    "The engine at " + host + " has stalled: it has not answered for over " + TO_ANSWER.toSeconds() + " s.",
+                    "The engine at " + host + " has stalled: it has not answered for over " + TO_ANSWER.toSeconds()
+                            + " s.",
                     "Check its host, and the network on the way to it. Once it answers, nonet sweep removes the leftovers of a launch.",
                     e);
         } catch (IOException e) {
@@ -94,7 +100,8 @@ record EngineHttpClient(DockerHttpClient http, URI host, @Nullable SSLConfig tls
     private static EnvironmentUnusableException notAnswered(URI host, String call, IOException noAnswer) {
         return noAnswer instanceof SocketTimeoutException
                 ? new EnvironmentUnusableException(
-                        "The engine at " + host + " did not answer " + call + " in time (" + noAnswer.getMessage() + ").",
+                        "The engine at " + host + " did not answer " + call + " in time (" + noAnswer.getMessage()
+                                + ").",
                         "Check why it is busy. Once it answers, nonet sweep removes the leftovers of a launch.",
                         noAnswer)
                 : new EnvironmentUnusableException(

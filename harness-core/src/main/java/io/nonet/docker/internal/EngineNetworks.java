@@ -1,23 +1,23 @@
 package io.nonet.docker.internal;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import io.nonet.topology.Subnet;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Network;
+import io.nonet.topology.Subnet;
+import java.io.IOException;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What a new network of an engine has to fit in with.
@@ -42,7 +42,8 @@ record EngineNetworks(Map<String, String> used, Map<String, String> options, boo
                         .getConfig()
                         .forEach(range -> used.put(String.valueOf(range.getSubnet()), "network " + network.getName()));
             }
-            String mtu = requireNonNullElse(network.getOptions(), Map.<String, String>of()).get(MTU);
+            String mtu = requireNonNullElse(network.getOptions(), Map.<String, String>of())
+                    .get(MTU);
             if (network.getName().equals("bridge") && mtu != null) {
                 options.put(MTU, mtu);
             }
@@ -74,10 +75,16 @@ record EngineNetworks(Map<String, String> used, Map<String, String> options, boo
     private static Map<String, String> ofEnginesHost(Engine engine, String image) {
         HostConfig host = HostConfig.newHostConfig().withNetworkMode("host").withUsernsMode("host");
         try (CommandContainer container = CommandContainer.start(engine, "the engine's host", image, host)) {
-            String interfaces = container.exec(Duration.ofSeconds(20), List.of("ip", "-o", "-4", "address")).stdout();
-            return INTERFACE.matcher(interfaces)
+            String interfaces = container
+                    .exec(Duration.ofSeconds(20), List.of("ip", "-o", "-4", "address"))
+                    .stdout();
+            return INTERFACE
+                    .matcher(interfaces)
                     .results()
-                    .collect(Collectors.toMap(one -> one.group(2), one -> "interface " + one.group(1) + " of the engine's host", (first, _) -> first));
+                    .collect(Collectors.toMap(
+                            one -> one.group(2),
+                            one -> "interface " + one.group(1) + " of the engine's host",
+                            (first, _) -> first));
         } catch (IOException | DockerException e) {
             // An engine may forbid its host's network to containers.
             return Map.of();

@@ -1,33 +1,33 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
-import java.io.OutputStream;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.dockerjava.transport.SSLConfig;
 import io.nonet.stream.internal.BlockInput;
 import io.nonet.stream.internal.Transport.Session;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
+import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import com.github.dockerjava.transport.SSLConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection of its own to the engine's API, for a stream that stays open, and for a call that must end in time. docker-java does
@@ -37,7 +37,7 @@ final class EngineSocket {
     private static final int STDERR = 2;
 
     private final Closeable socket;
-    private final StringBuffer errors = new StringBuffer();
+    private final StringBuilder errors = new StringBuilder();
     private DataInputStream in = new DataInputStream(InputStream.nullInputStream());
     private OutputStream out = OutputStream.nullOutputStream();
 
@@ -55,9 +55,10 @@ final class EngineSocket {
     /** Returns if the engine answers within the limit. */
     static void ping(URI host, @Nullable SSLConfig tls, Duration limit) throws IOException {
         within(host, tls, limit, socket -> {
-            socket.request("GET /_ping", "", "");
-            return socket;
-        }).close();
+                    socket.request("GET /_ping", "", "");
+                    return socket;
+                })
+                .close();
     }
 
     /**
@@ -66,7 +67,8 @@ final class EngineSocket {
      * @param path of the call that attaches to a container, or starts an exec
      * @param then runs once the engine has attached, and before the script's first answer is awaited
      */
-    static Session attach(EngineConnection engine, String path, String body, Runnable then, Duration limit) throws IOException {
+    static Session attach(EngineConnection engine, String path, String body, Runnable then, Duration limit)
+            throws IOException {
         return within(engine.host, engine.tls, limit, socket -> {
             socket.request("POST " + path, "Connection: Upgrade\r\nUpgrade: tcp\r\n", body);
             then.run();
@@ -79,9 +81,12 @@ final class EngineSocket {
     }
 
     /** Closes the socket if the exchange fails, or has not ended in time. */
-    private static <T> T within(URI host, @Nullable SSLConfig tls, Duration limit, Exchange<T> exchange) throws IOException {
+    private static <T> T within(URI host, @Nullable SSLConfig tls, Duration limit, Exchange<T> exchange)
+            throws IOException {
         EngineSocket socket = new EngineSocket(
-                host.getScheme().equals("tcp") ? new Socket(Proxy.NO_PROXY) : SocketChannel.open(StandardProtocolFamily.UNIX));
+                host.getScheme().equals("tcp")
+                        ? new Socket(Proxy.NO_PROXY)
+                        : SocketChannel.open(StandardProtocolFamily.UNIX));
         CompletableFuture<T> result = new CompletableFuture<>();
         var _ = result.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(_ -> {
             socket.close();
@@ -118,7 +123,8 @@ final class EngineSocket {
 
     private static Socket secured(Socket plain, URI host, SSLConfig tls) throws IOException {
         try {
-            SSLSocket secure = (SSLSocket) tls.getSSLContext().getSocketFactory().createSocket(plain, host.getHost(), host.getPort(), true);
+            SSLSocket secure = (SSLSocket)
+                    tls.getSSLContext().getSocketFactory().createSocket(plain, host.getHost(), host.getPort(), true);
             SSLParameters parameters = secure.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secure.setSSLParameters(parameters);
@@ -130,7 +136,8 @@ final class EngineSocket {
 
     /** Sends a request, and reads the head of its answer. */
     private void request(String line, String headers, String body) throws IOException {
-        out.write((line + " HTTP/1.1\r\nHost: docker\r\n" + headers + "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+        out.write((line + " HTTP/1.1\r\nHost: docker\r\n" + headers
+                        + "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
                 .getBytes(UTF_8));
         out.flush();
         StringBuilder head = new StringBuilder();
@@ -139,7 +146,8 @@ final class EngineSocket {
         }
         String status = head.substring(0, head.indexOf("\r"));
         if (!status.matches("HTTP/\\S+ (101|200).*")) {
-            throw new IOException("the engine answered " + status + " " + new String(in.readNBytes(in.available()), UTF_8).strip());
+            throw new IOException(
+                    "the engine answered " + status + " " + new String(in.readNBytes(in.available()), UTF_8).strip());
         }
     }
 

@@ -1,10 +1,10 @@
 package io.nonet.docker.internal;
 
-import java.time.Duration;
+import io.nonet.stream.internal.Transport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import io.nonet.stream.internal.Transport;
 
 /**
  * Starts {@code streams.pl} in a container that runs.
@@ -30,7 +30,9 @@ record ExecTransport(Engine engine, String container, String before, Duration pi
     }
 
     static List<String> command(String before, List<String> arguments) {
-        return Stream.of(List.of("sh", "-c", before + "; exec \"$@\"", "sh"), COMMAND, arguments).flatMap(List::stream).toList();
+        return Stream.of(List.of("sh", "-c", before + "; exec \"$@\"", "sh"), COMMAND, arguments)
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override

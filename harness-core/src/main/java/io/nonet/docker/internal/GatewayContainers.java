@@ -1,19 +1,14 @@
 package io.nonet.docker.internal;
 
-import io.nonet.stream.internal.Streams;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
-import com.github.dockerjava.api.model.StreamType;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Gateways;
@@ -21,21 +16,18 @@ import io.nonet.cluster.internal.Gateways.Gateway;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.stream.internal.Streams;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.Egress;
 import io.nonet.topology.internal.Links;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -74,10 +66,11 @@ record GatewayContainers(Engine engine, Topology topology) {
         String id = Waiting.uninterruptibly(() -> create(name, address));
         boolean isOpen = false;
         try {
-            Streams streams = new ContainerLink(engine.connection, containerName(name), new AttachTransport(engine, id)).connect();
+            Streams streams = new ContainerLink(engine.connection, containerName(name), new AttachTransport(engine, id))
+                    .connect();
             GatewayTunnel tunnel = GatewayTunnel.open(name, streams, "0.0.0.0", port, target);
             admit();
-isOpen = true;
+            isOpen = true;
             return new Gateway(address, tunnel::isOpen, tunnel::sinceFirstRefusal);
         } catch (IOException | DockerException e) {
             throw failed(name, String.valueOf(e.getMessage()).strip(), e);
@@ -105,14 +98,16 @@ isOpen = true;
 
     private String create(String name, String address) {
         try (CreateContainerCmd create = engine.docker.createContainerCmd(MachineImage.name(topology.versions()))) {
-            AttachTransport.prepare(create, HostConfig.newHostConfig()
-                    .withNetworkMode(topology.name())
-                    .withCapDrop(Capability.ALL)
-                    .withCapAdd(Capability.NET_BIND_SERVICE));
+            AttachTransport.prepare(
+                    create,
+                    HostConfig.newHostConfig()
+                            .withNetworkMode(topology.name())
+                            .withCapDrop(Capability.ALL)
+                            .withCapAdd(Capability.NET_BIND_SERVICE));
             return create.withName(containerName(name))
                     .withLabels(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address))
                     .withIpv4Address(address)
-.exec()
+                    .exec()
                     .getId();
         } catch (ConflictException e) {
             throw new IllegalArgumentException(
@@ -166,8 +161,8 @@ isOpen = true;
     /** The engine can read the files of a machine that is off. Writing them back marks them anew. */
     private String unmarkedRules(Machine machine) {
         String id = ((InContainer) machine).id();
-        try (var archive =
-                new TarInputStream(engine.docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
+        try (var archive = new TarInputStream(
+                engine.docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
             archive.getNextEntry();
             return new String(archive.readAllBytes(), UTF_8)
                     .lines()

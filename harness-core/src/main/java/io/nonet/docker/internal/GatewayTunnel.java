@@ -1,15 +1,15 @@
 package io.nonet.docker.internal;
 
-import java.time.Duration;
 import io.nonet.cluster.internal.Gateways;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
 import io.nonet.stream.internal.RemoteStream;
 import io.nonet.stream.internal.Splice;
 import io.nonet.stream.internal.Streams;
+import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Listens on a port of a container, and connects each caller to one target of this process. The container cannot name another. The port
@@ -37,7 +37,8 @@ final class GatewayTunnel {
     }
 
     /** Returns once the container listens at the address. */
-    static GatewayTunnel open(String name, Streams streams, String address, int port, Gateways.Target target) throws IOException {
+    static GatewayTunnel open(String name, Streams streams, String address, int port, Gateways.Target target)
+            throws IOException {
         GatewayTunnel tunnel = new GatewayTunnel(name, streams, address, port, target);
         tunnel.setListening(true);
         tunnel.watch.start();

@@ -54,7 +54,7 @@ record HostPorts(Map<String, Integer> byTarget) {
     }
 
     /** The ports of a node that the host reaches. */
- static List<Integer> apis(Topology topology, NodeSpec node) {
+    static List<Integer> apis(Topology topology, NodeSpec node) {
         return Components.apis(topology, node).stream().map(Port::number).toList();
     }
 

@@ -214,7 +214,7 @@ public final class ImageStore {
      */
     private static List<Stored> trimAll(Optional<StoreVolume> first, long limit, boolean pretends) {
         return withEngine(engine -> {
- DockerClient docker = engine.docker;
+            DockerClient docker = engine.docker;
             Map<StoreVolume, String> folders = new LinkedHashMap<>();
             Stream.concat(first.stream(), StoreVolume.all(docker).stream())
                     .forEach(volume -> folders.put(volume, "/stores/" + volume.name()));
@@ -259,7 +259,7 @@ public final class ImageStore {
 
     private static <T> T open(StoreVolume volume, Function<ImageStore, T> work) {
         return withEngine(engine -> {
- DockerClient docker = engine.docker;
+            DockerClient docker = engine.docker;
             try (StoreContainer container = StoreContainer.start(engine, Map.of(volume, StoreVolume.FOLDER))) {
                 return work.apply(new ImageStore(docker, container, volume, StoreVolume.FOLDER));
             }
@@ -267,8 +267,9 @@ public final class ImageStore {
     }
 
     private static <T> T withEngine(Function<Engine, T> work) {
- Engine engine = Engine.connect();
- try (DockerClient _ = engine.docker) { return work.apply(engine);
+        Engine engine = Engine.connect();
+        try (DockerClient _ = engine.docker) {
+            return work.apply(engine);
         } catch (DockerException | IOException e) {
             throw new MachineException(NAME, String.valueOf(e.getMessage()).strip(), e);
         }

@@ -70,7 +70,8 @@ public final class Labels {
     /** The lease in these labels; empty if its owner or its expiry time is missing or invalid. */
     static Optional<Lease> lease(Map<String, String> labels) {
         try {
-            Optional<Owner> owner = Owner.parse(labels.getOrDefault(OWNER, "")).map(found -> found.withMark(labels.getOrDefault(PROCESS, "")));
+            Optional<Owner> owner = Owner.parse(labels.getOrDefault(OWNER, ""))
+                    .map(found -> found.withMark(labels.getOrDefault(PROCESS, "")));
             return owner.map(found -> new Lease(
                     labels.getOrDefault(RUN, ""),
                     found,

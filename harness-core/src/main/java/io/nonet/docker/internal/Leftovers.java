@@ -1,10 +1,9 @@
 package io.nonet.docker.internal;
 
-import java.time.Duration;
-import com.github.dockerjava.api.exception.DockerException;
 import static java.util.Objects.requireNonNull;
-import java.time.OffsetDateTime;
+
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
@@ -17,6 +16,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
 
     private static final Duration LONGEST_WORK = Duration.ofHours(1);
 
-/** Costs three calls to the engine if there are none. */
+    /** Costs three calls to the engine if there are none. */
     List<Leftover> find() {
         List<Leftover> found = new ArrayList<>();
         List<String> clusters = new ArrayList<>();
@@ -78,7 +79,8 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
 
     private boolean isAbandoned(ClusterResources cluster) {
         // The network comes before the volume that marks the cluster as temporary, and goes after it.
-        boolean isOnlyANetwork = cluster.containers().isEmpty() && cluster.volumes().isEmpty();
+        boolean isOnlyANetwork =
+                cluster.containers().isEmpty() && cluster.volumes().isEmpty();
         if (cluster.count() == 0 || !(isOnlyANetwork || cluster.isTemporary())) {
             return false;
         }
@@ -87,12 +89,15 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
             return cluster.relay().filter(this::hasStreams).isEmpty();
         }
         return cluster.marks().stream().allMatch(mark -> Owner.hasEnded(mark) || Owner.isElsewhere(mark))
-                && cluster.relay().filter(relay -> "exited".equals(relay.getState()) || hasLongStood(relay)).isPresent();
+                && cluster.relay()
+                        .filter(relay -> "exited".equals(relay.getState()) || hasLongStood(relay))
+                        .isPresent();
     }
 
     private boolean hasStreams(Container relay) {
         try {
-            return "running".equals(relay.getState()) && docker.topContainerCmd(relay.getId()).exec().getProcesses().length > 1;
+            return "running".equals(relay.getState())
+                    && docker.topContainerCmd(relay.getId()).exec().getProcesses().length > 1;
         } catch (DockerException e) {
             return false;
         }
@@ -101,7 +106,10 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
     /** Whether it does not run, and is older than any work that needs such a container. By the engine's clock, which may differ from ours. */
     private boolean hasLongStood(Container container) {
         return !"running".equals(container.getState())
-                && OffsetDateTime.parse(requireNonNull(docker.infoCmd().exec().getSystemTime())).toEpochSecond() - container.getCreated() > LONGEST_WORK.toSeconds();
+                && OffsetDateTime.parse(requireNonNull(docker.infoCmd().exec().getSystemTime()))
+                                        .toEpochSecond()
+                                - container.getCreated()
+                        > LONGEST_WORK.toSeconds();
     }
 
     private void remove(ClusterResources abandoned) {
@@ -119,7 +127,8 @@ record Leftovers(DockerClient docker, Path workingDirectory, Path temporaryFiles
                     .map(ClusterDirectory::new)
                     .filter(directory -> !directory.hasDroplets())
                     // In another container, the same path may be that of another cluster.
-                    .filter(directory -> abandoned.marks().stream().allMatch(mark -> !Owner.isElsewhere(mark) || directory.isMarkedBy(mark)))
+                    .filter(directory -> abandoned.marks().stream()
+                            .allMatch(mark -> !Owner.isElsewhere(mark) || directory.isMarkedBy(mark)))
                     .ifPresent(ClusterDirectory::delete);
             try {
                 now.removeAll(docker);

@@ -1,27 +1,27 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.io.IOException;
-import java.util.List;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.MachineException;
-import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Versions;
-import java.time.Duration;
-import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.FileArchive;
-import io.nonet.cluster.internal.HostSpeed;
-import java.io.InputStream;
-import java.util.Optional;
-import java.net.URI;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import io.nonet.topology.Versions;
+import io.nonet.topology.config.internal.MachineFile;
+import io.nonet.topology.internal.NodeFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A container of the machine image without a network, in which no agent runs. It is for the agents' commands, such as the one that parses a
@@ -46,7 +46,8 @@ public final class LoneMachine implements AutoCloseable {
                 + "export GOGC=800\n";
         HostConfig host = HostConfig.newHostConfig().withNetworkMode("none").withCapAdd(Capability.SYS_PTRACE);
         try {
-            LoneMachine lone = new LoneMachine(CommandContainer.start(engine, NODE.name(), MachineImage.id(engine.docker, versions), host));
+            LoneMachine lone = new LoneMachine(
+                    CommandContainer.start(engine, NODE.name(), MachineImage.id(engine.docker, versions), host));
             try {
                 lone.machine.write(List.of(new MachineFile(NodeFiles.ENVIRONMENT, environment, NodeFiles.PUBLIC)));
                 return lone;
@@ -109,9 +110,12 @@ public final class LoneMachine implements AutoCloseable {
 
         @Override
         public void unpack(InputStream archive, String folder) {
-            ExecResult result = container.link().exec(LIMIT, List.of("sh", "-c", "mkdir -p \"$0\" && exec tar -xpC \"$0\"", folder), archive);
+            ExecResult result = container
+                    .link()
+                    .exec(LIMIT, List.of("sh", "-c", "mkdir -p \"$0\" && exec tar -xpC \"$0\"", folder), archive);
             if (!result.succeeded()) {
-                throw new MachineException(NODE.name(), "cannot unpack files in " + folder + ": tar " + result.ending());
+                throw new MachineException(
+                        NODE.name(), "cannot unpack files in " + folder + ": tar " + result.ending());
             }
         }
 

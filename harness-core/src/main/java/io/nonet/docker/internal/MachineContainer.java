@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.github.dockerjava.api.DockerClient;
@@ -32,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,7 +90,10 @@ record MachineContainer(
             if (published().isEmpty()) {
                 own.put(Labels.UNPUBLISHED, "true");
             }
-            create.withName(name()) .withHostName(node.name()) .withIpv4Address(address) .withLabels(own)
+            create.withName(name())
+                    .withHostName(node.name())
+                    .withIpv4Address(address)
+                    .withLabels(own)
                     .withExposedPorts(published())
                     // Its files come this way, once; see start.
                     .withStdinOpen(true)
@@ -133,7 +136,8 @@ record MachineContainer(
     }
 
     private List<ExposedPort> published() {
-        return HostPorts.apis(topology, node).stream().filter(port -> ports.find(node, port).isPresent())
+        return HostPorts.apis(topology, node).stream()
+                .filter(port -> ports.find(node, port).isPresent())
                 .map(ExposedPort::tcp)
                 .toList();
     }
@@ -143,8 +147,10 @@ record MachineContainer(
                 .withNetworkMode(topology.name())
                 .withPortBindings(published().stream()
                         .map(port -> new PortBinding(
-                                Ports.Binding.bindIpAndPort("127.0.0.1", ports.find(node, port.getPort()).orElseThrow()),
-port))
+                                Ports.Binding.bindIpAndPort(
+                                        "127.0.0.1",
+                                        ports.find(node, port.getPort()).orElseThrow()),
+                                port))
                         .toList())
                 .withSysctls(SYSCTLS)
                 .withTmpFs(SHARED_MEMORY)

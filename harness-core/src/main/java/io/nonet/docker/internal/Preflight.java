@@ -102,7 +102,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         boolean hasClients = !topology.nomadClients().isEmpty();
         boolean needsOverlay = !topology.nomadClients(Driver.DOCKER).isEmpty();
         Stream<Requirement> ofEngine =
-                Stream.of(image(topology), engineType(engine, hasClients),  controlGroups(engine, hasClients));
+                Stream.of(image(topology), engineType(engine, hasClients), controlGroups(engine, hasClients));
         Stream<Requirement> ofHost = engineProcess()
                 .map(process ->
                         Stream.of(kernel(engine, needsOverlay), capabilities(topology, process), diskSpace(engine)))
@@ -242,7 +242,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
      */
     boolean mayShareLoopback() {
         // The engine may run in the same container.
-        return connection.isOfThisHost() && (CONTAINER_FILES.stream().noneMatch(file -> Files.exists(root.resolve(file))) || seesBridge());
+        return connection.isOfThisHost()
+                && (CONTAINER_FILES.stream().noneMatch(file -> Files.exists(root.resolve(file))) || seesBridge());
     }
 
     /** Whether this process sees the engine's bridge as a network interface, because both share a network namespace. */

@@ -1,14 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.io.IOException;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.Set;
-import java.io.UncheckedIOException;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
@@ -17,8 +8,17 @@ import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.stream.internal.Streams;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The container on a cluster's network through which all processes connect to its nodes and tasks. It has no capability, and listens on
@@ -59,7 +59,8 @@ final class RelayContainer {
         this.network = network;
         // No node's name has a dot.
         this.name = MachineContainer.name(cluster, "nonet.relay");
-        this.link = new ContainerLink(engine.connection, name, new ExecTransport(engine, name, ExecTransport.MORE_FILES, PAUSE), this::start);
+        this.link = new ContainerLink(
+                engine.connection, name, new ExecTransport(engine, name, ExecTransport.MORE_FILES, PAUSE), this::start);
     }
 
     /** Empty while it is not connected. */

@@ -1,10 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.net.InetSocketAddress;
-import io.nonet.cluster.internal.Owner;
-import org.awaitility.core.TerminalFailureException;
-import io.nonet.stream.internal.RemoteSockets;
-import com.github.dockerjava.api.model.Info;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -14,17 +9,18 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports;
+import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Volume;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.stream.internal.RemoteSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
@@ -32,7 +28,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
-import org.jspecify.annotations.Nullable;
+import org.awaitility.core.TerminalFailureException;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
@@ -56,11 +52,11 @@ final class Ryuk {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** Ryuk begins to remove when it has had no connection for so long. */
- private static final Duration TO_RECONNECT = Duration.ofSeconds(10);
+    private static final Duration TO_RECONNECT = Duration.ofSeconds(10);
 
- private static boolean isStarted;
+    private static boolean isStarted;
 
-private Ryuk() {}
+    private Ryuk() {}
 
     /** The labels of everything that Ryuk is to remove when this process has ended. */
     static Map<String, String> labels() {
@@ -83,7 +79,7 @@ private Ryuk() {}
 
     private static void run(Engine engine, String machineImage) {
         DockerClient docker = engine.docker;
-String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
+        String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
         String image = ImageNameSubstitutor.instance().apply(IMAGE).asCanonicalNameString();
         try {
             docker.inspectImageCmd(image).exec();
@@ -92,30 +88,33 @@ String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
         }
         try (CreateContainerCmd create = docker.createContainerCmd(image)) {
             Info info = docker.infoCmd().exec();
-            boolean isSameHost = System.getProperty("os.version", "").equals(info.getKernelVersion()) && Owner.current().host().equals(info.getName());
+            boolean isSameHost = System.getProperty("os.version", "").equals(info.getKernelVersion())
+                    && Owner.current().host().equals(info.getName());
             String socket = socketToMount(engine.connection.host, isSameHost, System.getenv());
-create.withName(name)
+            create.withName(name)
                     .withLabels(DockerClientFactory.DEFAULT_LABELS)
-                    
                     .withHostConfig(HostConfig.newHostConfig()
                             .withAutoRemove(true)
                             .withPrivileged(
                                     TestcontainersConfiguration.getInstance().isRyukPrivileged())
                             .withUsernsMode("host")
-                            .withBinds(new Bind(socket, new Volume(USUAL_SOCKET))).withNetworkMode("none"))
+                            .withBinds(new Bind(socket, new Volume(USUAL_SOCKET)))
+                            .withNetworkMode("none"))
                     .exec();
             docker.startContainerCmd(name).exec();
             hold(engine, machineImage, name);
         } catch (DockerException | ConditionTimeoutException | TerminalFailureException | IOException e) {
-Removal.ofContainer(docker, name);
+            Removal.ofContainer(docker, name);
             throw notStarted(String.valueOf(e.getMessage()).strip(), e);
         }
     }
 
     /** Keeps a connection to Ryuk open until this process ends. */
     private static void hold(Engine engine, String machineImage, String ryuk) throws IOException {
-        HostConfig beside = HostConfig.newHostConfig().withNetworkMode("container:" + ryuk).withUsernsMode("host");
-        ContainerLink link = CommandContainer.start(engine, "the connection to Ryuk", machineImage, beside).link();
+        HostConfig beside =
+                HostConfig.newHostConfig().withNetworkMode("container:" + ryuk).withUsernsMode("host");
+        ContainerLink link = CommandContainer.start(engine, "the connection to Ryuk", machineImage, beside)
+                .link();
         RemoteSockets sockets = new RemoteSockets(_ -> link.current());
         Waiting.await("an answer of Ryuk")
                 .pollInterval(Duration.ofMillis(20))
@@ -128,7 +127,10 @@ Removal.ofContainer(docker, name);
 
     private static void holdAgain(Engine engine, String machineImage, String ryuk) {
         try {
-            Waiting.await("a new connection to Ryuk").atMost(TO_RECONNECT).ignoreExceptions().untilAsserted(() -> hold(engine, machineImage, ryuk));
+            Waiting.await("a new connection to Ryuk")
+                    .atMost(TO_RECONNECT)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> hold(engine, machineImage, ryuk));
         } catch (ConditionTimeoutException expected) {
             // The engine is lost, or this process is ending. Ryuk does its work then.
         }
@@ -171,18 +173,18 @@ Removal.ofContainer(docker, name);
     }
 
     /** Connects a socket, tells Ryuk what to remove, and leaves the socket open once Ryuk has acknowledged it. */
- static void register(Socket socket, int port) throws IOException {
-String filter = "label=" + DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL + "%3D"
+    static void register(Socket socket, int port) throws IOException {
+        String filter = "label=" + DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL + "%3D"
                 + DockerClientFactory.SESSION_ID + "\n";
         try {
- socket.connect(new InetSocketAddress("127.0.0.1", port));
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
             socket.setSoTimeout(10_000);
             socket.getOutputStream().write(filter.getBytes(UTF_8));
             String answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
             if (!"ACK".equals(answer)) {
                 throw new IOException("expected ACK, found " + requireNonNullElse(answer, "no answer"));
             }
-            
+
         } catch (IOException e) {
             socket.close();
             throw e;

@@ -1,7 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.net.Socket;
-import io.nonet.stream.internal.RemoteSockets;
 import static java.util.Objects.requireNonNull;
 
 import com.github.dockerjava.api.DockerClient;
@@ -9,24 +7,21 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.FileArchive;
-import io.nonet.cluster.internal.Listening;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.stream.internal.RemoteSockets;
 import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +77,13 @@ public final class SideContainer implements AutoCloseable {
     }
 
     private static SideContainer start(
-            Cluster cluster, String name, String image, List<MachineFile> files, List<String> command, HostConfig host, int... ports) {
+            Cluster cluster,
+            String name,
+            String image,
+            List<MachineFile> files,
+            List<String> command,
+            HostConfig host,
+            int... ports) {
         ClusterParts.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
         DockerMachine node = (DockerMachine) Machine.all(cluster).getFirst();
         SideContainer container = create(
@@ -100,7 +101,8 @@ public final class SideContainer implements AutoCloseable {
     }
 
     private boolean accepts(int port) {
-        try (RemoteSockets sockets = new RemoteSockets(_ -> access.orElseThrow().relay.connect());
+        try (RemoteSockets sockets =
+                        new RemoteSockets(_ -> access.orElseThrow().relay.connect());
                 Socket socket = sockets.create(Duration.ZERO)) {
             socket.connect(new InetSocketAddress(networkAddress(), port));
             return true;
@@ -110,7 +112,7 @@ public final class SideContainer implements AutoCloseable {
     }
 
     /**
-     * Starts a container that opens connections only to the nodes and itself, and looks up no names, whatever a job tells its program. 
+     * Starts a container that opens connections only to the nodes and itself, and looks up no names, whatever a job tells its program.
      *
      * @param image one on top of the machine image; empty for that itself
      * @throws EnvironmentUnusableException as {@link #start} does
@@ -126,7 +128,8 @@ public final class SideContainer implements AutoCloseable {
                         + nodes + " } accept; reject; }; }"));
         confined.addAll(command);
         var host = HostConfig.newHostConfig().withCapAdd(com.github.dockerjava.api.model.Capability.NET_ADMIN);
-        return start(cluster, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
+        return start(
+                cluster, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
     }
 
     /** Returns its address on the cluster's network. */
@@ -203,7 +206,8 @@ public final class SideContainer implements AutoCloseable {
     /** The address on this computer that leads to one of its ports, until it is closed. */
     public InetSocketAddress address(int port) {
         access.orElseThrow().follow(id, id, networkAddress());
-        return new InetSocketAddress(LOOPBACK, access.orElseThrow().port(id, port));
+        return new InetSocketAddress(
+                InetAddress.ofLiteral(LOOPBACK), access.orElseThrow().port(id, port));
     }
 
     /** The host name for connections from the cluster's machines, to any port. */
@@ -241,15 +245,15 @@ public final class SideContainer implements AutoCloseable {
             docker.stopContainerCmd(id).withTimeout((int) limit.toSeconds()).exec();
         } catch (NotModifiedException e) {
             // The command has already ended.
- }
- access.ifPresent(own -> own.disconnect(id));
+        }
+        access.ifPresent(own -> own.disconnect(id));
         return requireNonNull(docker.inspectContainerCmd(id).exec().getState().getExitCodeLong(), "exit code");
     }
 
     /** Kills and removes the container. Safe to repeat, and on an interrupted thread. */
     @Override
     public void close() {
- access.ifPresent(own -> own.forget(id));
+        access.ifPresent(own -> own.forget(id));
         Removal.ofContainer(docker, id);
     }
 

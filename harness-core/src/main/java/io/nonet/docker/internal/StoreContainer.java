@@ -1,12 +1,10 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.model.HostConfig;
-import static java.util.Objects.requireNonNullElse;
-
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Image;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
@@ -19,9 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * A short-lived container that may write to the {@link ImageStore}, and runs {@code image-store.pl} there. Its locks end with it, and it
@@ -50,9 +45,11 @@ final class StoreContainer implements AutoCloseable {
                     .max(Comparator.comparing(Image::getCreated))
                     .orElseThrow(() -> new IOException("the engine has no machine image"))
                     .getId();
-            HostConfig host = Unconfined.host(Capability.SYS_ADMIN, Capability.NET_ADMIN).withNetworkMode("none").withBinds(binds);
+            HostConfig host = Unconfined.host(Capability.SYS_ADMIN, Capability.NET_ADMIN)
+                    .withNetworkMode("none")
+                    .withBinds(binds);
             return new StoreContainer(engine.docker, CommandContainer.start(engine, ImageStore.NAME, image, host));
-} catch (DockerException | IOException e) {
+        } catch (DockerException | IOException e) {
             throw failure("cannot start its container", e);
         }
     }
@@ -74,9 +71,9 @@ final class StoreContainer implements AutoCloseable {
 
     ExecResult exec(Duration limit, List<String> command) {
         return container.exec(limit, command);
-}
+    }
 
-/** Unpacks a tar archive into an existing folder. */
+    /** Unpacks a tar archive into an existing folder. */
     void unpack(InputStream archive, String folder) {
         try {
             docker.copyArchiveToContainerCmd(id())

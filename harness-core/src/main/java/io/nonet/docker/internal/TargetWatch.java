@@ -77,7 +77,6 @@ final class TargetWatch implements AutoCloseable {
         }
     }
 
-    
     @Override
     public void close() {
         thread.shutdown();

@@ -1,6 +1,5 @@
 package io.nonet.stream.internal;
 
-import java.util.concurrent.locks.LockSupport;
 import io.nonet.stream.internal.Transport.Session;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Connection {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
-    
 
     /** A router that has forgotten a session says nothing, so a silent one is replaced. */
     private static final Duration SILENCE_LIMIT = Duration.ofSeconds(10);
@@ -45,8 +44,8 @@ final class Connection {
 
     /** @param receiver gets the frames of all streams, and must not block */
     Connection(Transport transport, Latency latency, Consumer<Frame> receiver) {
- this.transport = transport;
-this.latency = latency;
+        this.transport = transport;
+        this.latency = latency;
         this.receiver = receiver;
     }
 
@@ -58,7 +57,7 @@ this.latency = latency;
     void connect(Duration limit, Runnable atEnd) throws IOException {
         Session first = transport.open(transport.resumes() ? List.of("new", id, "0") : List.of("once"), limit);
         inBackground("read from " + transport, () -> {
-try {
+            try {
                 Optional<Session> next = Optional.of(first);
                 while (next.isPresent() && read(next.get())) {
                     next = resume();
@@ -66,7 +65,7 @@ try {
             } finally {
                 giveUp();
                 hasEnded.countDown();
- atEnd.run();
+                atEnd.run();
             }
         });
     }
@@ -99,7 +98,7 @@ try {
             }
         } catch (IOException e) {
             LOG.debug("The session with {} has ended: {}", transport, e.toString());
- return isOpen && transport.resumes();
+            return isOpen && transport.resumes();
         } finally {
             leaveSession();
             from.end().run();
@@ -120,8 +119,10 @@ try {
     }
 
     private synchronized void leaveSession() {
- if (session != null) { session.end().run(); }
- session = null;
+        if (session != null) {
+            session.end().run();
+        }
+        session = null;
         ping(Duration.ZERO);
         notifyAll();
     }
@@ -175,7 +176,7 @@ try {
     /** Waits for frames to write; empty if the session is of no more use. */
     private synchronized List<Frame> take(Session to) throws InterruptedException {
         while (to.equals(session) && !(transport.resumes() && latency.silence().compareTo(SILENCE_LIMIT) >= 0)) {
- ping(transport.pingInterval());
+            ping(transport.pingInterval());
             if (!unsent.isEmpty()) {
                 List<Frame> frames = List.copyOf(unsent);
                 unconfirmed.addAll(frames);

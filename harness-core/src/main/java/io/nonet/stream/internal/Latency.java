@@ -15,9 +15,10 @@ public final class Latency {
     private long pinged;
     private long silentSince;
 
-    /** @param shortestStall a shorter delay is none */
+    /** Creates one for which a delay below the shortest stall is none. */
     public Latency(LongSupplier nanos, Duration shortestStall) {
- this.nanos = nanos; this.shortestStall = shortestStall;
+        this.nanos = nanos;
+        this.shortestStall = shortestStall;
     }
 
     /** Notes a ping, unless one is under way or the last was too recent. Returns whether to send it. */

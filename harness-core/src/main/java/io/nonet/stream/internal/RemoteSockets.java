@@ -1,18 +1,9 @@
 package io.nonet.stream.internal;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import java.io.IOException;
 import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import java.io.OutputStream;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -20,7 +11,16 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketImpl;
 import java.net.SocketTimeoutException;
-import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes sockets that a machine connects on behalf of this process. They need no port here, so no other program can use them. Thread-safe.
@@ -103,7 +103,9 @@ public final class RemoteSockets implements AutoCloseable {
             InetSocketAddress target = (InetSocketAddress) endpoint;
             address = target.getAddress();
             port = target.getPort();
-            Streams through = route.to(address).filter(_ -> !isClosed).orElseThrow(() -> lost("there is no connection to the machine"));
+            Streams through = route.to(address)
+                    .filter(_ -> !isClosed)
+                    .orElseThrow(() -> lost("there is no connection to the machine"));
             stalled = through.latency()::timeStalled;
             RemoteStream opened = through.connect(address.getHostAddress(), port);
             open.add(opened);
@@ -118,15 +120,18 @@ public final class RemoteSockets implements AutoCloseable {
         }
 
         private int call(Call call) throws IOException {
-            RemoteStream own = Optional.ofNullable(stream).orElseThrow(() -> new SocketException("Socket is not connected"));
+            RemoteStream own =
+                    Optional.ofNullable(stream).orElseThrow(() -> new SocketException("Socket is not connected"));
             Duration before = stalled.get();
             try {
                 return call.on(own);
             } catch (IOException e) {
                 // A caller may also close the socket at its own time limit.
                 boolean hasGivenUp = e instanceof SocketTimeoutException || isShut;
-                if (e instanceof LostException || (hasGivenUp && (!own.isHeard() || stalled.get().compareTo(before) > 0))) {
-                    throw lost(e instanceof LostException ? String.valueOf(e.getMessage()) : "the machine did not answer");
+                if (e instanceof LostException
+                        || (hasGivenUp && (!own.isHeard() || stalled.get().compareTo(before) > 0))) {
+                    throw lost(
+                            e instanceof LostException ? String.valueOf(e.getMessage()) : "the machine did not answer");
                 }
                 throw e;
             }
@@ -149,7 +154,11 @@ public final class RemoteSockets implements AutoCloseable {
             long limit = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
             BooleanSupplier hasLingered = () -> hasSentAll && System.nanoTime() - activeAt >= linger.toNanos();
             try {
-                int count = own.read(bytes, offset, length, () -> hasLingered.getAsBoolean() || (limit > 0 && System.nanoTime() - start >= limit));
+                int count = own.read(
+                        bytes,
+                        offset,
+                        length,
+                        () -> hasLingered.getAsBoolean() || (limit > 0 && System.nanoTime() - start >= limit));
                 activeAt = System.nanoTime();
                 return count;
             } catch (SocketTimeoutException e) {

@@ -1,24 +1,24 @@
 package io.nonet.stream.internal;
 
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.function.BooleanSupplier;
-import java.util.Collections;
-import java.util.function.Consumer;
-import java.util.Deque;
-import java.time.Duration;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import static java.util.Objects.requireNonNull;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One command, connection or listener on a machine. One thread may send while another receives. */
 public final class RemoteStream implements AutoCloseable {
@@ -70,12 +70,13 @@ public final class RemoteStream implements AutoCloseable {
             case DATA -> arrived.addLast(ByteBuffer.wrap(frame.bytes));
             case CREDIT -> credit += ByteBuffer.wrap(frame.bytes).getInt();
             case END -> hasReceivedAll = true;
-            default -> fail(() -> switch (new String(frame.bytes, UTF_8)) {
-                case "" -> new SocketException("Connection reset");
-                case "refused" -> new ConnectException("refused");
-                case "unanswered" -> new SocketTimeoutException("timeout");
-                case String why -> new LostException(why);
-            });
+            default ->
+                fail(() -> switch (new String(frame.bytes, UTF_8)) {
+                    case "" -> new SocketException("Connection reset");
+                    case "refused" -> new ConnectException("refused");
+                    case "unanswered" -> new SocketTimeoutException("timeout");
+                    case String why -> new LostException(why);
+                });
         }
         notifyAll();
     }
@@ -192,13 +193,14 @@ public final class RemoteStream implements AutoCloseable {
         }
         taken += count;
         if (taken >= 2 * PIECE) {
-            out.accept(new Frame(Frame.Type.CREDIT, number, ByteBuffer.allocate(Integer.BYTES).putInt(taken).array()));
+            out.accept(new Frame(
+                    Frame.Type.CREDIT,
+                    number,
+                    ByteBuffer.allocate(Integer.BYTES).putInt(taken).array()));
             taken = 0;
         }
         return count;
     }
-
-    
 
     private synchronized void await(BooleanSupplier isReady, @Nullable BooleanSupplier isLate) throws IOException {
         while (!isReady.getAsBoolean()) {

@@ -1,9 +1,9 @@
 package io.nonet.stream.internal;
 
-import java.time.Duration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.time.Duration;
 
 /** Carries a connection of this process on over a stream. */
 public final class Splice {

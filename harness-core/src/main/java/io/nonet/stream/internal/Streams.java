@@ -1,22 +1,22 @@
 package io.nonet.stream.internal;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** All commands and TCP connections of one machine. They need no round trip to open, and none is ever repeated. Thread-safe. */
 public final class Streams {
@@ -35,7 +35,7 @@ public final class Streams {
         this.connection = new Connection(transport, latency, this::receive);
     }
 
-    /** @throws IOException if the script does not answer within the limit */
+    /** Starts the script, and throws if that does not answer within the limit. */
     public static Streams open(Transport transport, Latency latency, Duration limit) throws IOException {
         Streams streams = new Streams(transport, latency);
         streams.connection.connect(limit, streams::loseAll);
@@ -48,7 +48,8 @@ public final class Streams {
             return;
         }
         RemoteStream caller = add(frame.stream);
-        Consumer<RemoteStream> listener = listeners.getOrDefault(ByteBuffer.wrap(frame.bytes).getInt(), RemoteStream::reset);
+        Consumer<RemoteStream> listener =
+                listeners.getOrDefault(ByteBuffer.wrap(frame.bytes).getInt(), RemoteStream::reset);
         Thread.startVirtualThread(() -> listener.accept(caller));
     }
 
@@ -89,7 +90,8 @@ public final class Streams {
      *
      * @param onCall gets each caller, on a thread of its own
      */
-    public RemoteStream listen(String address, int port, Duration limit, Consumer<RemoteStream> onCall) throws IOException {
+    public RemoteStream listen(String address, int port, Duration limit, Consumer<RemoteStream> onCall)
+            throws IOException {
         int number = nextNumber();
         listeners.put(number, onCall);
         RemoteStream listener = begin(number, Frame.Type.LISTEN, (address + " " + port).getBytes(UTF_8));
@@ -123,7 +125,8 @@ public final class Streams {
      * @throws java.net.SocketTimeoutException once it is too late; the command may still be running then
      * @throws LostException if nobody knows whether it has run
      */
-    public Ending run(List<String> command, InputStream input, Supplier<Duration> limit, Duration excused) throws IOException {
+    public Ending run(List<String> command, InputStream input, Supplier<Duration> limit, Duration excused)
+            throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new IOException("interrupted");
         }

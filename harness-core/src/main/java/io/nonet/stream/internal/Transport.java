@@ -1,7 +1,5 @@
 package io.nonet.stream.internal;
 
-import java.time.Duration;
-import java.util.List;
 import io.nonet.topology.internal.Resources;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -10,13 +8,15 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
 
 /** Starts {@code streams.pl} on a machine, and connects this process to the script's input and output. */
 public interface Transport {
     /** The command that runs the script. Its arguments follow. */
     List<String> COMMAND = List.of("perl", "-e", Resources.text(Transport.class, "streams.pl"));
 
-    /** @param limit for the script's first answer */
+    /** Runs the script with these arguments, and waits for its first answer until the limit. */
     Session open(List<String> arguments, Duration limit) throws IOException;
 
     /** Whether the script outlives a session, so that its commands and connections go on in the next one. */
@@ -41,7 +41,8 @@ public interface Transport {
         /** Waits for the script's first answer. */
         public static Session begin(InputStream in, OutputStream out, Runnable end) throws IOException {
             DataInputStream frames = new DataInputStream(new BufferedInputStream(in, BUFFER));
-            return new Session(frames, new DataOutputStream(new BufferedOutputStream(out, BUFFER)), frames.readInt(), end);
+            return new Session(
+                    frames, new DataOutputStream(new BufferedOutputStream(out, BUFFER)), frames.readInt(), end);
         }
     }
 }

@@ -1,18 +1,18 @@
 package io.nonet.stream.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 import java.io.Closeable;
+import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A port on this computer's loopback address, whose connections lead to an address that a machine reaches. Thread-safe. */
 public final class Tunnel implements AutoCloseable {
@@ -25,7 +25,7 @@ public final class Tunnel implements AutoCloseable {
     /** The callers have limits of their own. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-    private final ServerSocket listener = new ServerSocket(0, BACKLOG, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
+    private final ServerSocket listener = new ServerSocket(0, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
     private final Supplier<Optional<Way>> way;
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
     private final boolean outlastsLoss;
@@ -34,6 +34,8 @@ public final class Tunnel implements AutoCloseable {
     public record Way(Streams through, String address, int port) {}
 
     /**
+     * Listens on a free port.
+     *
      * @param way is asked for each connection, which is closed if it is empty
      * @param outlastsLoss whether connections go silent if their streams are lost, as if the machine had lost its power; else they end
      */
@@ -63,7 +65,8 @@ public final class Tunnel implements AutoCloseable {
         try {
             Optional<Way> to = way.get();
             if (to.isPresent()) {
-                RemoteStream stream = to.get().through().connect(to.get().address(), to.get().port());
+                RemoteStream stream =
+                        to.get().through().connect(to.get().address(), to.get().port());
                 Splice.run(client, stream, () -> stream.awaitConnected(TO_CONNECT, PATIENCE));
             }
         } catch (IOException | RuntimeException e) {
@@ -78,7 +81,7 @@ public final class Tunnel implements AutoCloseable {
 
     /** Ends all open connections, as a machine does that has restarted. */
     public void endConnections() {
-        for (Socket client : clients) {
+        for (Socket client : List.copyOf(clients)) {
             clients.remove(client);
             close(client);
         }

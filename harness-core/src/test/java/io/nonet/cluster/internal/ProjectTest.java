@@ -145,9 +145,13 @@ class ProjectTest {
 
     @Test
     void aProjectThatOnlyAnotherContainerSeesIsNotTakenForDeleted() {
-        engine.add("nonet", new Lease("run", new Owner("runner-7", 1, 1), true, LATER, root.resolve("builds/other/.nonet/nonet")));
+        engine.add(
+                "nonet",
+                new Lease("run", new Owner("runner-7", 1, 1), true, LATER, root.resolve("builds/other/.nonet/nonet")));
 
-        assertThatExceptionOfType(EnvironmentUnusableException.class).isThrownBy(() -> in(a).destroy("nonet")).withMessageContaining("runner-7");
+        assertThatExceptionOfType(EnvironmentUnusableException.class)
+                .isThrownBy(() -> in(a).destroy("nonet"))
+                .withMessageContaining("runner-7");
         assertThat(engine.clusters).containsKey("nonet");
     }
 

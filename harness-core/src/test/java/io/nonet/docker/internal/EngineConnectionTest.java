@@ -1,8 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.time.Duration;
-import java.io.InterruptedIOException;
-import io.nonet.cluster.internal.Waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,13 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Waiting;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -189,15 +188,16 @@ class EngineConnectionTest {
             @Override
             public Response execute(Request request) {
                 caller.interrupt();
-                Waiting.await("the end of the call").atMost(Duration.ofSeconds(20)).until(() -> false);
+                Waiting.await("the end of the call")
+                        .atMost(Duration.ofSeconds(20))
+                        .until(() -> false);
                 throw new AssertionError("not reached");
             }
 
             @Override
             public void close() {}
         };
-        try (EngineHttpClient http =
-                new EngineHttpClient(interrupted, URI.create("unix:///engine"), null)) {
+        try (EngineHttpClient http = new EngineHttpClient(interrupted, URI.create("unix:///engine"), null)) {
             assertThatThrownBy(() -> http.execute(DockerHttpClient.Request.builder()
                             .method(DockerHttpClient.Request.Method.GET)
                             .path("/_ping")

@@ -1,11 +1,11 @@
 package io.nonet.docker.internal;
 
-import io.nonet.stream.internal.LocalStreams;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.stream.internal.LocalStreams;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -18,7 +18,6 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,12 +42,12 @@ class GatewayTunnelTest {
             port = free.getLocalPort();
         }
         tunnel = GatewayTunnel.open("db", local.streams(), "127.0.0.1", port, () -> {
-if (target.isClosed()) {
+            if (target.isClosed()) {
                 throw new IOException("the target is closed");
             }
             return new Socket(LOOPBACK, target.getLocalPort());
         });
-        }
+    }
 
     @AfterEach
     void stop() throws Exception {
@@ -195,6 +194,7 @@ if (target.isClosed()) {
     private void awaitNoConnection() {
         Waiting.await("the end of all connections")
                 .atMost(Duration.ofMillis(LIMIT_MILLIS))
-                .untilAsserted(() -> assertThat(local.count()).as("with the listener").isLessThanOrEqualTo(1));
+                .untilAsserted(
+                        () -> assertThat(local.count()).as("with the listener").isLessThanOrEqualTo(1));
     }
 }

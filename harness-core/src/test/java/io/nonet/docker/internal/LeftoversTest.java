@@ -59,14 +59,16 @@ class LeftoversTest {
     void leavesTheClusterOfAClonedHostWhoseRelayIsInUse() throws IOException {
         addCluster("clone", ENDED, true);
         addRelay("clone", ENDED, "running");
-        TestingEngine engine = engine().answers("GET /containers/clone-relay/top", 200, "{\"Processes\": [[\"perl\"], [\"nonet-streams\"]]}");
+        TestingEngine engine = engine().answers(
+                        "GET /containers/clone-relay/top", 200, "{\"Processes\": [[\"perl\"], [\"nonet-streams\"]]}");
 
         assertThat(new Leftovers(engine.client(), folder, folder).find()).isEmpty();
     }
 
     @Test
     void takesAContainerOfAnotherHostForAnOwnerThatCannotBeSeen() {
-        assertThat(Labels.lease(labels("x", ELSEWHERE)).orElseThrow().owner().host()).isNotEqualTo(Owner.current().host());
+        assertThat(Labels.lease(labels("x", ELSEWHERE)).orElseThrow().owner().host())
+                .isNotEqualTo(Owner.current().host());
         assertThat(Labels.lease(labels("x", ALIVE)).orElseThrow().owner()).isEqualTo(Owner.current());
     }
 

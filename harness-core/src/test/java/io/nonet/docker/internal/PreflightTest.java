@@ -52,9 +52,7 @@ class PreflightTest {
     void acceptsCgroupV2() {
         answers(INFO);
 
-        assertThat(states(NINE))
-                .containsOnlyKeys(
-                        "image", "engine type",  "cgroups", "kernel", "capabilities", "disk");
+        assertThat(states(NINE)).containsOnlyKeys("image", "engine type", "cgroups", "kernel", "capabilities", "disk");
         assertThat(states(NINE).values()).containsOnly(State.MET);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
     }
@@ -154,8 +152,8 @@ class PreflightTest {
         connection = EngineConnection.parse("tcp://192.0.2.1:2375", null, "DOCKER_HOST");
 
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
- assertThat(preflight().mayShareLoopback()).isFalse();
-}
+        assertThat(preflight().mayShareLoopback()).isFalse();
+    }
 
     @Test
     void reportsWhatCannotBeCheckedInAVirtualMachine() {
@@ -163,7 +161,8 @@ class PreflightTest {
         connection =
                 EngineConnection.parse("unix:///home/me/.colima/default/docker.sock", null, "Docker context colima");
 
-        assertThat(states(NINE)).containsEntry("kernel", State.UNKNOWN)
+        assertThat(states(NINE))
+                .containsEntry("kernel", State.UNKNOWN)
                 .containsEntry("capabilities", State.UNKNOWN)
                 .containsEntry("disk", State.UNKNOWN);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
@@ -198,7 +197,7 @@ class PreflightTest {
         write("proc/net/dev", "Inter-|   Receive\n    lo: 0 0\n  eth0: 0 0\n");
 
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
- assertThat(preflight().mayShareLoopback()).isFalse();
+        assertThat(preflight().mayShareLoopback()).isFalse();
 
         write("proc/net/dev", "Inter-|   Receive\n    lo: 0 0\ndocker0: 0 0\n");
 

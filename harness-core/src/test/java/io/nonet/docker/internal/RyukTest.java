@@ -38,7 +38,7 @@ class RyukTest {
         try (ServerSocket ryuk = listen()) {
             Future<String> filter = answerOnce(ryuk, "ACK\n");
             try (Socket lifeline = new Socket()) {
- Ryuk.register(lifeline, ryuk.getLocalPort());
+                Ryuk.register(lifeline, ryuk.getLocalPort());
                 assertThat(lifeline.isClosed()).isFalse();
                 assertThat(URLDecoder.decode(filter.get(), UTF_8))
                         .isEqualTo("label=org.testcontainers.sessionId=" + DockerClientFactory.SESSION_ID);
@@ -46,7 +46,6 @@ class RyukTest {
         }
     }
 
-    
     @Test
     void connectionWithoutAnAnswerIsNoRegistration() throws Exception {
         try (ServerSocket ryuk = listen()) {
@@ -57,7 +56,7 @@ class RyukTest {
     }
 
     private static ServerSocket listen() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        return new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
     }
 
     private static Future<String> answerOnce(ServerSocket server, String answer) {

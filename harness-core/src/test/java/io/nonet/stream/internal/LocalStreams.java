@@ -1,12 +1,12 @@
 package io.nonet.stream.internal;
 
-import java.util.ArrayList;
-import java.time.Duration;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.io.UncheckedIOException;
 
 /** Streams whose real script runs as a process of this computer. */
 public final class LocalStreams implements AutoCloseable {
@@ -15,12 +15,18 @@ public final class LocalStreams implements AutoCloseable {
 
     public LocalStreams() {
         Transport transport = (arguments, _) -> {
-            Process script = new ProcessBuilder(Stream.concat(Transport.COMMAND.stream(), arguments.stream()).toList()).start();
+            Process script = new ProcessBuilder(Stream.concat(Transport.COMMAND.stream(), arguments.stream())
+                            .toList())
+                    .start();
             started.add(script);
-            return Transport.Session.begin(script.getInputStream(), script.getOutputStream(), () -> script.toHandle().destroyForcibly());
+            return Transport.Session.begin(
+                    script.getInputStream(),
+                    script.getOutputStream(),
+                    () -> script.toHandle().destroyForcibly());
         };
         try {
-            streams = Streams.open(transport, new Latency(System::nanoTime, Duration.ofMillis(500)), Duration.ofSeconds(20));
+            streams = Streams.open(
+                    transport, new Latency(System::nanoTime, Duration.ofMillis(500)), Duration.ofSeconds(20));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -45,7 +51,10 @@ public final class LocalStreams implements AutoCloseable {
 
     /** Stops the script, as an engine that stalls does. */
     public void freeze() throws IOException {
-        new ProcessBuilder("sh", "-c", "kill -s STOP " + script().pid()).start().onExit().join();
+        new ProcessBuilder("sh", "-c", "kill -s STOP " + script().pid())
+                .start()
+                .onExit()
+                .join();
     }
 
     /** Returns once the script is gone. */

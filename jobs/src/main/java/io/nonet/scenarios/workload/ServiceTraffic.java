@@ -1,7 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import java.io.IOException;
-import io.nonet.cluster.internal.StalledConnectionError;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -12,6 +10,7 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.relay.Relay;
@@ -20,6 +19,7 @@ import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceClient.Target;
 import io.nonet.scenarios.workload.internal.Instances;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -334,8 +334,10 @@ public final class ServiceTraffic implements AutoCloseable {
         Optional<Outage> found = tooLong.get()
                 .or(() ->
                         Outage.in(all).stream().filter(lasts.and(_ -> isClosed)).findFirst());
-        if (found.isPresent() && failures().stream().allMatch(request -> request.error().equals(Optional.of(Relay.FAILED)))) {
-            throw new StalledConnectionError("So the traffic to " + service + " proves nothing.", new IOException(Relay.FAILED));
+        if (found.isPresent()
+                && failures().stream().allMatch(request -> request.error().equals(Optional.of(Relay.FAILED)))) {
+            throw new StalledConnectionError(
+                    "So the traffic to " + service + " proves nothing.", new IOException(Relay.FAILED));
         }
         if (found.isEmpty() && cutShort.isPresent()) {
             throw new IllegalStateException("The traffic to " + service + " was closed too early to prove anything: "

@@ -1,9 +1,9 @@
 package io.nonet.jobs.testing;
 
-import java.io.IOException;
 import io.nonet.jobs.internal.relay.Relay;
-import java.io.UncheckedIOException;
 import io.nonet.stream.internal.LocalStreams;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 

@@ -1,19 +1,19 @@
 package io.nonet.docker.internal;
 
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Set;
 import java.io.Closeable;
+import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 
 /** A socket that leads to this host's engine, over a way that can stall, break and go. */
 final class BreakableEngine implements AutoCloseable {
@@ -33,8 +33,10 @@ final class BreakableEngine implements AutoCloseable {
     /** Also after {@link #close}. */
     void listen() throws IOException {
         Files.deleteIfExists(path);
-        ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path), 500);
-        UnixDomainSocketAddress real = UnixDomainSocketAddress.of(EngineConnection.find().host.getPath());
+        ServerSocketChannel server =
+                ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path), 500);
+        UnixDomainSocketAddress real =
+                UnixDomainSocketAddress.of(EngineConnection.find().host.getPath());
         open.add(server);
         Thread.startVirtualThread(() -> {
             try {
@@ -74,7 +76,9 @@ final class BreakableEngine implements AutoCloseable {
     /** Ends all connections, and takes no further one. */
     @Override
     public void close() throws IOException {
-        for (Closeable one : open.stream().sorted(Comparator.comparing(SocketChannel.class::isInstance)).toList()) {
+        for (Closeable one : open.stream()
+                .sorted(Comparator.comparing(SocketChannel.class::isInstance))
+                .toList()) {
             open.remove(one);
             one.close();
         }

@@ -1,43 +1,43 @@
 package io.nonet.docker.internal;
 
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import io.nonet.cluster.Cluster;
-import java.time.Duration;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.ExecResult;
-import java.io.IOException;
-import io.nonet.cluster.internal.LaunchFailure;
-import java.util.List;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.MachineException;
-import java.util.Map;
-import io.nonet.cluster.internal.Parallel;
-import java.nio.file.Path;
-import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.cluster.internal.StalledConnectionError;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.nonet.observe.Timeline;
-import io.nonet.topology.Topology;
-import java.net.URI;
-import io.nonet.cluster.internal.Waiting;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.LaunchFailure;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.StalledConnectionError;
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.topology.Layout;
+import io.nonet.topology.Topology;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A test's cluster needs only the engine's API, and trouble with that is never taken for trouble of the cluster. */
 @Timeout(120)
@@ -77,10 +77,12 @@ class EngineTroubleIT {
     static void launch(@TempDir Path folder) throws IOException {
         engine = new BreakableEngine(folder.resolve("engine.sock"));
         Clock clock = Clock.systemUTC();
-        Topology topology = Topology.of(Layout.SINGLE).withName("engine-trouble-" + ProcessHandle.current().pid());
+        Topology topology = Topology.of(Layout.SINGLE)
+                .withName("engine-trouble-" + ProcessHandle.current().pid());
         DockerProvisioner provisioner = new DockerProvisioner(engine::connection, Map.of(), false);
         provisioner.prepare(topology, _ -> {});
-        cluster = new ClusterLauncher(provisioner, clock, false, folder, Duration.ofHours(1), ClusterLauncher.DEFAULT_LIMIT)
+        cluster = new ClusterLauncher(
+                        provisioner, clock, false, folder, Duration.ofHours(1), ClusterLauncher.DEFAULT_LIMIT)
                 .launch(topology, "run", Timeline.start(clock), new LaunchFailure() {
                     @Override
                     public void failed(Cluster failed, RuntimeException cause) {}
@@ -96,7 +98,10 @@ class EngineTroubleIT {
     void mend() throws IOException {
         engine.close();
         engine.listen();
-        Waiting.await("the cluster").atMost(LIMIT).ignoreExceptions().untilAsserted(() -> cluster.consul().kv().put("mended", "yes"));
+        Waiting.await("the cluster")
+                .atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> cluster.consul().kv().put("mended", "yes"));
     }
 
     @AfterAll
@@ -110,21 +115,30 @@ class EngineTroubleIT {
 
     @Test
     void noPortIsPublished() throws IOException {
-        assertThat(containers()).hasSize(2).allSatisfy(container -> assertThat(container.getPorts()).allMatch(port -> port.getPublicPort() == null));
+        assertThat(containers())
+                .hasSize(2)
+                .allSatisfy(
+                        container -> assertThat(container.getPorts()).allMatch(port -> port.getPublicPort() == null));
     }
 
     @Test
     void aStreamThatBreaksRepeatsNoCommandAndKeepsTheAddresses() throws IOException {
         Machine machine = Machine.all(cluster).getFirst();
         URI address = machine.consul();
-        Supplier<ExecResult> running = Parallel.begin(() -> machine.exec(LIMIT, List.of("sh", "-c", "echo ran >>/tmp/runs; sleep 30")));
-        Waiting.await("the command").atMost(LIMIT).until(() -> machine.exec(LIMIT, List.of("test", "-s", "/tmp/runs")).succeeded());
+        Supplier<ExecResult> running =
+                Parallel.begin(() -> machine.exec(LIMIT, List.of("sh", "-c", "echo ran >>/tmp/runs; sleep 30")));
+        Waiting.await("the command")
+                .atMost(LIMIT)
+                .until(() ->
+                        machine.exec(LIMIT, List.of("test", "-s", "/tmp/runs")).succeeded());
         Duration stalled = machine.timeStalled();
 
         engine.close();
         engine.listen();
 
-        assertThatThrownBy(running::get).isInstanceOfAny(MachineException.class, EnvironmentUnusableException.class).hasMessageContaining("engine");
+        assertThatThrownBy(running::get)
+                .isInstanceOfAny(MachineException.class, EnvironmentUnusableException.class)
+                .hasMessageContaining("engine");
         assertThat(machine.exec(LIMIT, List.of("cat", "/tmp/runs")).stdout()).isEqualTo("ran\n");
         assertThat(machine.consul()).isEqualTo(address);
         assertThat(machine.timeStalled()).isGreaterThan(stalled);
@@ -134,31 +148,39 @@ class EngineTroubleIT {
     void aLostEngineIsToldAndEndsTheRelay() throws IOException {
         engine.close();
 
-        assertThatThrownBy(() -> cluster.consul().kv().put("key", "value")).isInstanceOf(EnvironmentUnusableException.class);
+        assertThatThrownBy(() -> cluster.consul().kv().put("key", "value"))
+                .isInstanceOf(EnvironmentUnusableException.class);
         assertThatThrownBy(() -> cluster.leaders().nomad()).isInstanceOf(EnvironmentUnusableException.class);
         Waiting.await("the end of the relay, which tells other builds that the cluster is abandoned")
                 .atMost(LIMIT)
-                .until(() -> containers().stream().anyMatch(one -> one.getLabels().containsKey(Labels.RELAY) && one.getState().equals("exited")));
+                .until(() -> containers().stream()
+                        .anyMatch(one -> one.getLabels().containsKey(Labels.RELAY)
+                                && one.getState().equals("exited")));
     }
 
     @Test
     void aStalledEngineIsToldAndFailsNoJob() {
         ServiceTraffic traffic = RunningJob.deploy(cluster, WEB).traffic("/");
-            assertThat(traffic).hasNoFailures();
-            long start = System.nanoTime();
+        assertThat(traffic).hasNoFailures();
+        long start = System.nanoTime();
 
-            engine.stall();
+        engine.stall();
 
-            assertThatThrownBy(() -> cluster.consul().kv().put("key", "value")).isInstanceOf(EnvironmentUnusableException.class).hasMessageContaining("stalled");
-            assertThatThrownBy(() -> Machine.all(cluster).getFirst().isUp()).isInstanceOf(EnvironmentUnusableException.class);
-            assertThatThrownBy(() -> Machine.all(cluster).getFirst().exec(LIMIT, List.of("true"))).isInstanceOf(EnvironmentUnusableException.class);
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(LIMIT);
+        assertThatThrownBy(() -> cluster.consul().kv().put("key", "value"))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("stalled");
+        assertThatThrownBy(() -> Machine.all(cluster).getFirst().isUp())
+                .isInstanceOf(EnvironmentUnusableException.class);
+        assertThatThrownBy(() -> Machine.all(cluster).getFirst().exec(LIMIT, List.of("true")))
+                .isInstanceOf(EnvironmentUnusableException.class);
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(LIMIT);
 
-            engine.resume();
+        engine.resume();
 
-            assertThatThrownBy(() -> assertThat(traffic).hasNoFailures()).isInstanceOf(StalledConnectionError.class);
+        assertThatThrownBy(() -> assertThat(traffic).hasNoFailures()).isInstanceOf(StalledConnectionError.class);
         // Its search for instances may have met the stall, too.
-        assertThat(Stream.ofNullable(catchThrowable(traffic::close))).allMatch(EnvironmentUnusableException.class::isInstance);
+        assertThat(Stream.ofNullable(catchThrowable(traffic::close)))
+                .allMatch(EnvironmentUnusableException.class::isInstance);
     }
 
     private static List<Container> containers() throws IOException {

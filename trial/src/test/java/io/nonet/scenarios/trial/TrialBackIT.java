@@ -1,6 +1,5 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.Machine;
 import static io.nonet.scenarios.trial.Disturbance.DRAINED_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CLIENT;
@@ -9,7 +8,7 @@ import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.docker.internal.SideContainer;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -17,7 +16,6 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.JobCheck.Phase;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -135,7 +133,12 @@ class TrialBackIT {
                 .against(ROLLING_UPDATE)
                 .check(moment -> {
                     if (moment.phase() == Phase.DURING) {
-                        Machine.all(cluster).getFirst().network().get().orElseThrow().close();
+                        Machine.all(cluster)
+                                .getFirst()
+                                .network()
+                                .get()
+                                .orElseThrow()
+                                .close();
                     }
                 })
                 .run(cluster);

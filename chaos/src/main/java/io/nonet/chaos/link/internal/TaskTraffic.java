@@ -90,9 +90,9 @@ public record TaskTraffic(Cluster cluster) {
                 machine.exec(LIMIT, List.of("true"));
             }
         });
-}
+    }
 
-/** The part that all orders to a machine have. */
+    /** The part that all orders to a machine have. */
     public ObjectNode order(Machine machine, String action) {
         ObjectNode order = Json.object()
                 .put("action", action)

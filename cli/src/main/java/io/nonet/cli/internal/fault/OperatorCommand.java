@@ -98,7 +98,9 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
     /** The local address of an agent of each node. In a cluster of an earlier release, its port changes when the machine is started again. */
     private Map<String, URI> addresses(Cluster cluster) {
         Map<String, URI> addresses = new LinkedHashMap<>();
-        if (tellsNewPorts()) { Machine.all(cluster).stream().filter(Machine::hasLastingPorts)
+        if (tellsNewPorts()) {
+            Machine.all(cluster).stream()
+                    .filter(Machine::hasLastingPorts)
                     .forEach(machine ->
                             addresses.put(machine.node().name(), machine.nomad().orElseGet(machine::consul)));
         }

@@ -43,7 +43,8 @@ record DockerSweep(Provisioner engine, Path workingDirectory, Clock clock) {
             }
             Optional<ProvisionedCluster> own = project.own(listed);
             ProvisionedCluster cluster = own.orElse(listed);
-            boolean isNamed = name.filter(typed -> !project.isDefault(typed) || Project.isOfAnotherHost(cluster)).isPresent();
+            boolean isNamed = name.filter(typed -> !project.isDefault(typed) || Project.isOfAnotherHost(cluster))
+                    .isPresent();
             Optional<String> reason = unused(cluster);
             if (all && (own.isPresent() || isNamed)) {
                 found.add(removal(cluster, reason.orElse("--all was given")));

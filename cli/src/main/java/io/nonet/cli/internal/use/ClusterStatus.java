@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cluster.internal.Machine;
 import static io.nonet.cli.internal.command.CliCommand.ClusterCommand.nameOption;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -12,6 +11,7 @@ import io.nonet.cli.internal.command.Table;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.observe.Timeline;
 import io.nonet.operator.internal.CheckedStatus;
@@ -39,17 +39,21 @@ public record ClusterStatus(CheckedStatus status, boolean throughTunnels) {
         ClusterLauncher launcher = context.launcherOf(name);
         ProvisionedCluster found = launcher.find(name);
         Cluster cluster = launcher.open(found, Timeline.start(context.clock()));
-        return new ClusterStatus(StatusCheck.run(
-                cluster, found, nameOption(name), context.clock().instant()), isTunneled(cluster));
+        return new ClusterStatus(
+                StatusCheck.run(
+                        cluster, found, nameOption(name), context.clock().instant()),
+                isTunneled(cluster));
     }
 
     /** The status of a cluster that has just become ready. */
     public static ClusterStatus ofReady(Cluster cluster, Instant expires) {
         return new ClusterStatus(
                 StatusCheck.ignoringFaults(cluster, nameOption(cluster.name())).ofReady(expires), isTunneled(cluster));
-}
+    }
 
-private static boolean isTunneled(Cluster cluster) { return !Machine.all(cluster).stream().allMatch(Machine::hasLastingPorts); }
+    private static boolean isTunneled(Cluster cluster) {
+        return !Machine.all(cluster).stream().allMatch(Machine::hasLastingPorts);
+    }
 
     public Topology topology() {
         return status.topology();
@@ -68,7 +72,7 @@ private static boolean isTunneled(Cluster cluster) { return !Machine.all(cluster
     }
 
     /** The status as text. */
-public List<String> lines(Instant now) {
+    public List<String> lines(Instant now) {
         Table table = throughTunnels
                 ? new Table("NODE", "ROLE", "ADDRESS", "MACHINE", "CONSUL", "NOMAD")
                 : new Table("NODE", "ROLE", "ADDRESS", "MACHINE", "CONSUL", "PORT", "NOMAD", "PORT");

@@ -89,7 +89,8 @@ public final class EnvCommand extends ClusterCommand {
         // Fails if the certificates are missing, with a clearer message than that of consul or nomad.
         ClusterDirectory.of(cluster).read();
         TargetAgents agents = TargetAgents.of(cluster, node, warning -> warn(List.of(warning)));
-        Map<String, String> variables = agents.lastingAddresses(context, cluster).variables(cluster);
+        Map<String, String> variables =
+                agents.lastingAddresses(context, cluster).variables(cluster);
         return new Change(variables, ClientVariables.NAMES, AgentBinaries.folder(context, cluster, agents));
     }
 

@@ -170,8 +170,6 @@ public final class ForwardCommand extends ClusterCommand {
         private boolean isAnswered = true;
         private boolean hadRelay = true;
 
-        
-
         Forwarding(FollowedCluster cluster, ServiceLookup lookup, Service service) {
             this.cluster = cluster;
             this.lookup = lookup;
@@ -207,8 +205,7 @@ public final class ForwardCommand extends ClusterCommand {
         }
 
         private void startRelay() {
-            relay = Optional.of(
-                    Relay.start(cluster.now()));
+            relay = Optional.of(Relay.start(cluster.now()));
         }
 
         void follow() {
@@ -230,15 +227,12 @@ public final class ForwardCommand extends ClusterCommand {
                 cluster.lookAgain();
             }
             if (hasRelay != hadRelay) {
-                note(
-                        hasRelay
-                                ? "the relay answers again"
-                                : Relay.FAILED + ", so new connections are closed");
+                note(hasRelay ? "the relay answers again" : Relay.FAILED + ", so new connections are closed");
             }
             if (!hasRelay && isAnswered) {
- replaceRelay();
-}
-hadRelay = hasRelay;
+                replaceRelay();
+            }
+            hadRelay = hasRelay;
         }
 
         /** A new version of the job may have another provider. */

@@ -1,7 +1,5 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.ProvisionedCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,8 +10,10 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.observe.internal.FileErrors;
@@ -104,8 +104,12 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     /** Looking also leads the tunnels to machines that were replaced. They outlast an engine that is out of reach for a while. */
     private boolean isGone(Cluster cluster) {
         try {
-            return context.engine().get().find(cluster.name()).flatMap(ProvisionedCluster::lease)
-                    .filter(lease -> !lease.hasExpired(context.clock().instant())).isEmpty();
+            return context.engine()
+                    .get()
+                    .find(cluster.name())
+                    .flatMap(ProvisionedCluster::lease)
+                    .filter(lease -> !lease.hasExpired(context.clock().instant()))
+                    .isEmpty();
         } catch (EnvironmentUnusableException e) {
             return false;
         }
@@ -142,7 +146,8 @@ public final class HoldTunnelsCommand extends ClusterCommand {
             try (FileChannel lock = OwnerOnly.openForLock(folder.resolve("lock"))) {
                 lock.lock();
                 Optional<TunnelFile.Tunnels> known = file.read().filter(TunnelFile.Tunnels::areOpen);
-                TunnelFile.Tunnels tunnels = known.isPresent() ? known.get() : start(context, cluster.name(), agents, file);
+                TunnelFile.Tunnels tunnels =
+                        known.isPresent() ? known.get() : start(context, cluster.name(), agents, file);
                 return new TargetAgents.AgentAddresses(agents, tunnels.consul(), tunnels.nomad(), tunnels.vault());
             }
         } catch (IOException e) {

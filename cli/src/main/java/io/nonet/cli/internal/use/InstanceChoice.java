@@ -1,7 +1,6 @@
 package io.nonet.cli.internal.use;
 
 import io.nonet.stream.internal.LostException;
-import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.trial.internal.traffic.Forwarder;
 import io.nonet.trial.internal.traffic.Target;
 import java.io.IOException;

@@ -158,7 +158,8 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
     }
 
     /** The agents' local addresses, valid even after this process has ended. */
-    AgentAddresses lastingAddresses(CliContext context, Cluster cluster) { if (!machines().stream().allMatch(Machine::hasLastingPorts)) {
+    AgentAddresses lastingAddresses(CliContext context, Cluster cluster) {
+        if (!machines().stream().allMatch(Machine::hasLastingPorts)) {
             return HoldTunnelsCommand.open(context, cluster, this);
         }
         requireUp();

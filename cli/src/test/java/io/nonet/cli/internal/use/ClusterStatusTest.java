@@ -64,39 +64,41 @@ class ClusterStatusTest {
     }
 
     private static ClusterStatus status(List<String> problems) {
-        return new ClusterStatus(new CheckedStatus(
-                Topology.builder()
-                        .name("x")
-                        .version(Agent.NOMAD, "nomad-client-0=1.5.6")
-                        .build(),
-                problems,
-                List.of(
-                        new NodeStatus(
-                                new NodeSpec("consul-0", Role.CONSUL_SERVER),
-                                "10.64.0.11",
-                                true,
-                                Optional.of(agent(1000, true, "alive")),
-                                Optional.empty(),
-                                Optional.empty()),
-                        new NodeStatus(
-                                new NodeSpec("nomad-client-0", Role.NOMAD_CLIENT),
-                                "10.64.0.12",
-                                true,
-                                Optional.of(agent(1001, false, "alive")),
-                                Optional.of(agent(1002, false, "ready")),
-                                Optional.empty()),
-                        new NodeStatus(
-                                new NodeSpec("nomad-client-1", Role.NOMAD_CLIENT),
-                                "-",
-                                false,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty())),
-                Optional.of(NOW.plusSeconds(3600)),
-                Optional.empty(),
-                Map.of(Agent.CONSUL, List.of("consul-0", "consul-1")),
-                List.of(),
-                REFUSED), false);
+        return new ClusterStatus(
+                new CheckedStatus(
+                        Topology.builder()
+                                .name("x")
+                                .version(Agent.NOMAD, "nomad-client-0=1.5.6")
+                                .build(),
+                        problems,
+                        List.of(
+                                new NodeStatus(
+                                        new NodeSpec("consul-0", Role.CONSUL_SERVER),
+                                        "10.64.0.11",
+                                        true,
+                                        Optional.of(agent(1000, true, "alive")),
+                                        Optional.empty(),
+                                        Optional.empty()),
+                                new NodeStatus(
+                                        new NodeSpec("nomad-client-0", Role.NOMAD_CLIENT),
+                                        "10.64.0.12",
+                                        true,
+                                        Optional.of(agent(1001, false, "alive")),
+                                        Optional.of(agent(1002, false, "ready")),
+                                        Optional.empty()),
+                                new NodeStatus(
+                                        new NodeSpec("nomad-client-1", Role.NOMAD_CLIENT),
+                                        "-",
+                                        false,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty())),
+                        Optional.of(NOW.plusSeconds(3600)),
+                        Optional.empty(),
+                        Map.of(Agent.CONSUL, List.of("consul-0", "consul-1")),
+                        List.of(),
+                        REFUSED),
+                false);
     }
 
     private static AgentStatus agent(int port, boolean leader, String status) {

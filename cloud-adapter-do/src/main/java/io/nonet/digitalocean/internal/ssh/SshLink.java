@@ -1,9 +1,5 @@
 package io.nonet.digitalocean.internal.ssh;
 
-import io.nonet.stream.internal.Transport;
-import io.nonet.stream.internal.Latency;
-import io.nonet.stream.internal.Tunnel;
-import io.nonet.stream.internal.Streams;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
@@ -11,13 +7,16 @@ import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
+import io.nonet.stream.internal.Latency;
+import io.nonet.stream.internal.Streams;
+import io.nonet.stream.internal.Transport;
+import io.nonet.stream.internal.Tunnel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,8 +77,8 @@ public final class SshLink {
             opened = Streams.open(transport, latency, limit);
         }
         tunnels.values().forEach(Tunnel::endConnections);
- streams = Optional.of(opened);
- givenUpAt = null;
+        streams = Optional.of(opened);
+        givenUpAt = null;
         // The first measurement, which the time limits follow.
         run(opened, limit, List.of("true"), InputStream.nullInputStream());
         return opened;
@@ -112,7 +111,7 @@ public final class SshLink {
     ExecResult run(Streams through, Duration limit, List<String> command, InputStream input) throws IOException {
         long start = System.nanoTime();
         Streams.Ending ending = through.run(command, input, () -> speed().stretch(limit), TimeoutRetry.LIMIT);
-speed.accumulateAndGet(HostSpeed.ofCommand(since(start)), HostSpeed::faster);
+        speed.accumulateAndGet(HostSpeed.ofCommand(since(start)), HostSpeed::faster);
         return new ExecResult(ending.exitCode(), ending.stdout(), ending.stderr());
     }
 
@@ -123,9 +122,9 @@ speed.accumulateAndGet(HostSpeed.ofCommand(since(start)), HostSpeed::faster);
      */
     void ping(Duration limit) throws IOException {
         var _ = connect(limit).run(List.of("true"), InputStream.nullInputStream(), () -> limit, Duration.ZERO);
-}
+    }
 
-private static Duration since(long start) {
+    private static Duration since(long start) {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
@@ -134,7 +133,9 @@ private static Duration since(long start) {
     }
 
     /** Empty while it is not connected. */
-Optional<Streams> current() { return streams.filter(Streams::areOpen); }
+    Optional<Streams> current() {
+        return streams.filter(Streams::areOpen);
+    }
 
     /** Notes whether the last call has ended in silence, after all the time that it could get. */
     void setSilent(boolean silent) {

@@ -1,7 +1,5 @@
 package io.nonet.digitalocean.internal.ssh;
 
-import java.util.function.Supplier;
-import io.nonet.stream.internal.Streams;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -11,6 +9,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.internal.api.ApiAccess;
+import io.nonet.stream.internal.Streams;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -21,8 +20,6 @@ import io.nonet.topology.internal.LinkTable;
 import io.nonet.topology.internal.ListenedLink;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -34,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
@@ -78,9 +76,6 @@ public record SshMachine(
     /** The port in the addresses of agents on a machine that is down; no program listens there. */
     private static final int CLOSED_PORT = 1;
 
-    
-    
-
     @Override
     public URI consul() {
         return agent(Port.CONSUL_HTTPS);
@@ -98,11 +93,11 @@ public record SshMachine(
 
     @Override
     public Supplier<Optional<Streams>> network() {
- connect("a relay");
- return link::current;
-}
+        connect("a relay");
+        return link::current;
+    }
 
-/** An agent's address, through the listener that the node's Toxiproxy has for the host. */
+    /** An agent's address, through the listener that the node's Toxiproxy has for the host. */
     private URI agent(Port port) {
         int listener = LinkTable.of(topology).at(node).stream()
                 .filter(listened -> listened.link().equals(new Link(Link.HOST, node, port)))

@@ -1,17 +1,17 @@
 package io.nonet.digitalocean.internal.ssh;
 
-import java.util.ArrayList;
-import java.io.ByteArrayOutputStream;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import io.nonet.stream.internal.Transport;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
+import io.nonet.stream.internal.Transport;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.session.ClientSession;
 

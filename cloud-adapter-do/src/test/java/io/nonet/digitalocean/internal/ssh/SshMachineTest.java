@@ -270,7 +270,8 @@ class SshMachineTest {
 
     private static InetSocketAddress tunnel(SshMachine machine, ServerSocket server) throws IOException {
         assertThat(machine.isUp()).isTrue();
-        return new InetSocketAddress("127.0.0.1", machine.link().forward("127.0.0.1", server.getLocalPort()));
+        return new InetSocketAddress(
+                InetAddress.ofLiteral("127.0.0.1"), machine.link().forward("127.0.0.1", server.getLocalPort()));
     }
 
     private static void touch(Path file) {

@@ -1,26 +1,26 @@
 package io.nonet.jobs.internal.relay;
 
 import io.nonet.cluster.Cluster;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.topology.NodeSpec;
-import java.util.Optional;
-import java.util.function.Predicate;
-import io.nonet.topology.Subnet;
-import java.io.InputStream;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import io.nonet.stream.internal.LostException;
 import io.nonet.stream.internal.RemoteSockets;
 import io.nonet.stream.internal.Streams;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Subnet;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -57,7 +57,7 @@ public final class Relay implements Dialer, AutoCloseable {
     /** The node by which it has got its streams. */
     private volatile Optional<NodeSpec> host = Optional.empty();
 
-    /** @param streams empty while they are lost */
+    /** Creates one on streams, which are empty while they are lost. */
     public Relay(Supplier<Optional<Streams>> streams, Predicate<String> isInCluster) {
         this.streams = streams;
         this.isInCluster = isInCluster;
@@ -69,9 +69,14 @@ public final class Relay implements Dialer, AutoCloseable {
         // The gateway is the engine's host.
         Relay relay = new Relay(
                 Optional::empty,
-                address -> subnet.filter(own -> own.contains(address) && !own.gateway().equals(address)).isPresent()
-                        || Machine.all(cluster).stream().anyMatch(machine -> machine.address().equals(address)));
-        relay.goThrough(Machine.all(cluster).stream().findFirst().orElseGet(() -> Machine.of(cluster, cluster.topology().nodes().getFirst())));
+                address -> subnet.filter(own ->
+                                        own.contains(address) && !own.gateway().equals(address))
+                                .isPresent()
+                        || Machine.all(cluster).stream()
+                                .anyMatch(machine -> machine.address().equals(address)));
+        relay.goThrough(Machine.all(cluster).stream()
+                .findFirst()
+                .orElseGet(() -> Machine.of(cluster, cluster.topology().nodes().getFirst())));
         return relay;
     }
 
@@ -102,7 +107,9 @@ public final class Relay implements Dialer, AutoCloseable {
 
     /** Whether the relay takes connections. */
     public boolean answers() {
-        return streams.get().filter(open -> open.latency().silence().compareTo(LIMIT) < 0).isPresent();
+        return streams.get()
+                .filter(open -> open.latency().silence().compareTo(LIMIT) < 0)
+                .isPresent();
     }
 
     /**
@@ -134,10 +141,14 @@ public final class Relay implements Dialer, AutoCloseable {
     public Optional<Work> work() {
         return streams.get().flatMap(open -> {
             try {
-                Streams.Ending done = open.run(List.of("perl", "-e", WORK), InputStream.nullInputStream(), () -> LIMIT, LIMIT);
+                Streams.Ending done =
+                        open.run(List.of("perl", "-e", WORK), InputStream.nullInputStream(), () -> LIMIT, LIMIT);
                 return Optional.of(done)
                         .filter(_ -> done.exitCode() == 0)
-                        .map(_ -> Stream.of(done.stdout().split(" ")).map(Long::valueOf).map(Duration::ofMillis).toList())
+                        .map(_ -> Stream.of(done.stdout().split(" "))
+                                .map(Long::valueOf)
+                                .map(Duration::ofMillis)
+                                .toList())
                         .map(times -> new Work(times.get(0), times.get(1), times.get(2)));
             } catch (SocketTimeoutException e) {
                 return Optional.of(new Work(Duration.ZERO, LIMIT, Duration.ZERO));
@@ -150,7 +161,8 @@ public final class Relay implements Dialer, AutoCloseable {
     /** Why a request has got no answer, such as {@code timeout}. */
     public static String reason(IOException e) {
         // OkHttp wraps what happens at its time limits.
-        List<Throwable> causes = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause).toList();
+        List<Throwable> causes = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                .toList();
         if (causes.stream().anyMatch(LostException.class::isInstance)) {
             return FAILED;
         }

@@ -1,11 +1,10 @@
 package io.nonet.jobs.internal.relay;
 
-import java.net.SocketTimeoutException;
-import io.nonet.stream.internal.LostException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.jobs.testing.LocalRelay;
+import io.nonet.stream.internal.LostException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -13,9 +12,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -137,7 +136,9 @@ class RelayTest {
     void callsNoAddressOutsideTheCluster() throws IOException {
         try (Socket socket = local.relay().socket(Duration.ZERO)) {
             // Reserved for documentation (RFC 5737).
-            assertThatThrownBy(() -> socket.connect(new InetSocketAddress("192.0.2.1", 80))).isInstanceOf(ConnectException.class).hasMessageContaining("outside");
+            assertThatThrownBy(() -> socket.connect(new InetSocketAddress(InetAddress.ofLiteral("192.0.2.1"), 80)))
+                    .isInstanceOf(ConnectException.class)
+                    .hasMessageContaining("outside");
         }
     }
 }

@@ -12,7 +12,6 @@ import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -196,9 +195,9 @@ class ProbeClientTest {
     @Test
     void aRelayThatHangsIsNotATimeOutOfTheService() throws IOException {
         try (LocalRelay frozen = new LocalRelay()) {
- frozen.freeze();
- Relay hanging = frozen.relay();
-ProbeClient client = new ProbeClient(
+            frozen.freeze();
+            Relay hanging = frozen.relay();
+            ProbeClient client = new ProbeClient(
                     TestingGroups.probe(GET).call(), hanging, () -> target(1), Duration.ofMillis(300), () -> 0);
 
             assertThat(client.request(0).error()).contains(Relay.FAILED);
