@@ -57,7 +57,8 @@ final class ClusterReset {
     /** The time that the readiness check gets even if the limit is used up. */
     private static final Duration SHORTEST_WAIT = Duration.ofSeconds(5);
 
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration LATE_EVALUATIONS = Duration.ofMillis(400);
+private static final Duration POLL = Duration.ofMillis(50);
     /** A reset that takes longer logs what it is waiting for. */
     private static final Duration LOG_AFTER = Duration.ofSeconds(15);
 
@@ -71,7 +72,9 @@ final class ClusterReset {
     private final long start;
     private final Set<Machine> startedEngines = ConcurrentHashMap.newKeySet();
 
-    /** What the last check found. */
+    private volatile boolean hadLeftovers;
+
+/** What the last check found. */
     private volatile List<String> leftovers = List.of("no check has run yet");
 
     /** For a cluster whose tasks may be the user's own: they get their time to stop, in which they may save their data. */
@@ -107,7 +110,8 @@ final class ClusterReset {
             Parallel.forEach(cluster.topology().nodes(), this::startServices);
             beforeRemoval.run();
             awaitRemoval();
-            Supplier<?> forgotten = Parallel.begin(() -> {
+ long removed = cluster.timeline().nanos();
+ Supplier<?> forgotten = Parallel.begin(() -> {
                 RefusedCalls.forget(cluster);
                 return true;
             });
@@ -123,8 +127,8 @@ final class ClusterReset {
                 launch.ifPresent(_ -> quick.begin());
                 Readiness.of(cluster).recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             }
-            deleteReadinessKey(cluster);
-            changed = launch.map(state -> state.listings().restore(cluster)).orElse(List.of());
+ removeLateEvaluations(removed);
+ deleteReadinessKey(cluster); changed = launch.map(state -> state.listings().restore(cluster)).orElse(List.of());
             if (!changed.isEmpty()) {
                 return changed;
             }
@@ -140,6 +144,18 @@ final class ClusterReset {
                         "cluster reset", cluster.timeline().since(start)));
         recordAgents();
         return List.of();
+    }
+
+    /** Nomad collects the evaluations of deployments for 250 ms before it saves them, so one can come after its job has gone. */
+    private void removeLateEvaluations(long removed) {
+        if (!(hadLeftovers && cluster.topology().hasNomad())) {
+            return;
+        }
+        Waiting.await("Nomad's last evaluations").pollInterval(POLL).atMost(LIMIT)
+                .until(() -> cluster.timeline().since(removed).compareTo(LATE_EVALUATIONS) > 0);
+        if (!cluster.nomad().inNamespace("*").evaluations().list().isEmpty()) {
+            awaitRemoval();
+        }
     }
 
     /** The readiness check writes a key, which no test expects. */
@@ -244,7 +260,8 @@ final class ClusterReset {
             cluster.timeline().record(new Observation.LogLine("nonet", "reset", "left: " + found.get(0) + others));
         }
         leftovers = found;
-        return found.isEmpty();
+ hadLeftovers = hadLeftovers || !found.isEmpty();
+ return found.isEmpty();
     }
 
     /** Records that all nodes and agents are up: the run of a test that did not launch the cluster has no other record of this. */

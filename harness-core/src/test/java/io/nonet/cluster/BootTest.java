@@ -34,16 +34,14 @@ class BootTest {
             .build();
 
     @Test
-    void suggestsAReasonIfNoAgentCanBeReached(@TempDir Path folder) {
+    void namesAnAddressIfNoAgentCanBeReached(@TempDir Path folder) {
         Boot boot = new Boot(StandingCluster.of(folder, Unreachable::new));
 
         assertThatExceptionOfType(NotReadyException.class)
                 .isThrownBy(() -> boot.awaitReady(Duration.ofMillis(200), false))
                 .withMessageContaining("consul-0: Consul does not answer; the machine is up")
-                .withMessageContaining(
-                        "no agent was ever reached, for example https://127.0.0.1:1; if the container engine runs"
-                                + " on another host, run Nonet on that host");
-    }
+                .withMessageContaining("no agent was ever reached, for example https://127.0.0.1:1");
+}
 
     @Test
     void aSlowHostGetsMoreTimeAndTheFailureNamesAllOfIt(@TempDir Path folder) {

@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import java.util.concurrent.atomic.LongAccumulator;
 import static java.util.Objects.requireNonNull;
 
 import com.github.dockerjava.api.exception.DockerException;
@@ -36,8 +37,10 @@ final class ContainerLink {
     /** The command {@code true} takes 2 to 4 ms. */
     private static final Duration USUAL_COMMAND = Duration.ofMillis(10);
 
-    /** Static, because all containers run on the same host. */
-    private static final AtomicReference<HostSpeed> SPEED = new AtomicReference<>(HostSpeed.USUAL);
+    /** The shortest so far, in nanoseconds. Static, because all containers run on the same host. */
+    private static final LongAccumulator COMMAND = new LongAccumulator(Math::min, Long.MAX_VALUE);
+
+    private static final LongAccumulator ROUND_TRIP = new LongAccumulator(Math::min, Long.MAX_VALUE);
 
     final Latency latency = new Latency(System::nanoTime, STALL);
     private final EngineConnection engine;
@@ -62,8 +65,12 @@ final class ContainerLink {
         this(engine, name, transport, () -> {});
     }
 
+    /** The way to the engine says nothing about the speed of its host. */
     static HostSpeed hostSpeed() {
-        return requireNonNull(SPEED.get());
+        long command = COMMAND.get();
+        return command == Long.MAX_VALUE
+                ? HostSpeed.USUAL
+                : new HostSpeed(Duration.ofNanos(Math.max(1, command - ROUND_TRIP.get())), USUAL_COMMAND);
     }
 
     /** Empty while it is not connected. */
@@ -108,10 +115,9 @@ final class ContainerLink {
         long start = System.nanoTime();
         Streams.Ending ending =
                 through.run(command, input, () -> hostSpeed().stretch(limit), EngineHttpClient.TO_ANSWER);
-        Duration took = Duration.ofNanos(
-                Math.max(1, System.nanoTime() - start - latency.roundTrip().toNanos()));
-        SPEED.accumulateAndGet(new HostSpeed(took, USUAL_COMMAND), HostSpeed::faster);
-        return new ExecResult(ending.exitCode(), ending.stdout(), ending.stderr());
+        COMMAND.accumulate(System.nanoTime() - start);
+ ROUND_TRIP.accumulate(latency.roundTrip().isZero() ? Long.MAX_VALUE : latency.roundTrip().toNanos());
+return new ExecResult(ending.exitCode(), ending.stdout(), ending.stderr());
     }
 
     /**
