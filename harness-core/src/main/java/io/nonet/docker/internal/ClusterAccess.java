@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * RelayContainer}, unless the engine publishes a kept cluster's ports here. Thread-safe.
  */
 final class ClusterAccess {
-    private static final int CONNECT_MILLIS = 500;
+    /** No program listens on this port. */
+ static final int CLOSED_PORT = 1;
+
+private static final int CONNECT_MILLIS = 500;
 
     final RelayContainer relay;
     private final Engine engine;
@@ -83,8 +86,8 @@ final class ClusterAccess {
      * @throws EnvironmentUnusableException if the engine is lost or has stalled
      */
     int port(String name, int port) {
-        var _ = relay.connect();
-        return tunnels.computeIfAbsent(name, _ -> new ConcurrentHashMap<>())
+        if (relay.connect().isEmpty() && relay.isOver()) { return CLOSED_PORT; }
+ return tunnels.computeIfAbsent(name, _ -> new ConcurrentHashMap<>())
                 .computeIfAbsent(port, _ -> listen(name, port))
                 .port();
     }

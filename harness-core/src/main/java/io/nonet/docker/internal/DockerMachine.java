@@ -59,8 +59,7 @@ record DockerMachine(
         AtomicReference<Map<Integer, Integer>> ports,
         Optional<HostPorts> reserved)
         implements Machine, InContainer {
-    /** No program listens on this port. */
-    private static final int CLOSED_PORT = 1;
+    
 
     /** Exists from a power cut until the container starts again, and keeps any process from opening a stream. */
     private static final String OFF = "/dev/nonet-off";
@@ -147,7 +146,7 @@ record DockerMachine(
                         .getOrDefault(
                                 port.number(),
                                 reserved.flatMap(own -> own.find(node, port.number()))
-                                        .orElse(CLOSED_PORT))
+                                        .orElse(ClusterAccess.CLOSED_PORT))
                 : access.port(node.name(), port.number());
         return URI.create("https://127.0.0.1:" + local);
     }

@@ -124,12 +124,8 @@ final class RelayContainer {
     }
 
     private void start() {
-        try {
-            engine.docker.startContainerCmd(name).exec();
-        } catch (NotModifiedException expected) {
-            // Another process uses it.
-        } catch (NotFoundException e) {
-            ClusterResources resources = ClusterResources.find(engine.docker, cluster);
+ try { startUnlessRunning(); } catch (NotFoundException e) {
+ClusterResources resources = ClusterResources.find(engine.docker, cluster);
             // A new container would keep the network of a cluster that is being removed.
             Optional<String> image = resources.nodeImage().filter(_ -> resources.hasNetwork(network));
             if (image.isEmpty()) {
@@ -137,7 +133,15 @@ final class RelayContainer {
                 throw e;
             }
             create(resources, image.get());
-            start();
+            startUnlessRunning();
+        }
+    }
+
+    private void startUnlessRunning() {
+        try {
+            engine.docker.startContainerCmd(name).exec();
+        } catch (NotModifiedException expected) {
+            // Another process uses it.
         }
     }
 
@@ -178,7 +182,10 @@ final class RelayContainer {
         return link.latency.roundTrip();
     }
 
-    /** Leaves the container to the removal of its cluster. */
+    /** Whether its cluster is gone. */
+ boolean isOver() { return isOver; }
+
+/** Leaves the container to the removal of its cluster. */
     void close() {
         isOver = true;
         link.drop();
