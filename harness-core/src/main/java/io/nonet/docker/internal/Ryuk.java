@@ -121,7 +121,11 @@ final class Ryuk {
                 .atMost(LIMIT)
                 .failFast(() -> link.current().isEmpty())
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .untilAsserted(() -> register(sockets.create(Duration.ZERO), PORT));
+                .untilAsserted(() -> {
+ // Throws once it has exited.
+ engine.docker.inspectContainerCmd(ryuk).exec();
+ register(sockets.create(Duration.ZERO), PORT);
+});
         link.connect().atEnd(() -> Thread.startVirtualThread(() -> holdAgain(engine, machineImage, ryuk)));
     }
 
