@@ -194,7 +194,7 @@ final class CallBench {
             run("one command on a node", () -> Machine.of(cluster, client).exec(READY_AGAIN, List.of("true")));
             run("leaders", () -> cluster.leaders().consul());
             run("healAll with nothing to heal", chaos::healAll);
- run("isHealthy", () -> assertThat(cluster).isHealthy());
+            run("isHealthy", () -> assertThat(cluster).isHealthy());
             run("isolate: close", time("isolate", () -> chaos.isolate(client))::close);
             run("cutOff: close", time("cutOff", () -> chaos.cutOff(cluster.consulEndpoint(client)))::close);
             run(

@@ -58,7 +58,7 @@ final class ClusterReset {
     private static final Duration SHORTEST_WAIT = Duration.ofSeconds(5);
 
     private static final Duration LATE_EVALUATIONS = Duration.ofMillis(400);
-private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
     /** A reset that takes longer logs what it is waiting for. */
     private static final Duration LOG_AFTER = Duration.ofSeconds(15);
 
@@ -74,7 +74,7 @@ private static final Duration POLL = Duration.ofMillis(50);
 
     private volatile boolean hadLeftovers;
 
-/** What the last check found. */
+    /** What the last check found. */
     private volatile List<String> leftovers = List.of("no check has run yet");
 
     /** For a cluster whose tasks may be the user's own: they get their time to stop, in which they may save their data. */
@@ -110,8 +110,8 @@ private static final Duration POLL = Duration.ofMillis(50);
             Parallel.forEach(cluster.topology().nodes(), this::startServices);
             beforeRemoval.run();
             awaitRemoval();
- long removed = cluster.timeline().nanos();
- Supplier<?> forgotten = Parallel.begin(() -> {
+            long removed = cluster.timeline().nanos();
+            Supplier<?> forgotten = Parallel.begin(() -> {
                 RefusedCalls.forget(cluster);
                 return true;
             });
@@ -127,8 +127,9 @@ private static final Duration POLL = Duration.ofMillis(50);
                 launch.ifPresent(_ -> quick.begin());
                 Readiness.of(cluster).recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             }
- removeLateEvaluations(removed);
- deleteReadinessKey(cluster); changed = launch.map(state -> state.listings().restore(cluster)).orElse(List.of());
+            removeLateEvaluations(removed);
+            deleteReadinessKey(cluster);
+            changed = launch.map(state -> state.listings().restore(cluster)).orElse(List.of());
             if (!changed.isEmpty()) {
                 return changed;
             }
@@ -151,7 +152,9 @@ private static final Duration POLL = Duration.ofMillis(50);
         if (!(hadLeftovers && cluster.topology().hasNomad())) {
             return;
         }
-        Waiting.await("Nomad's last evaluations").pollInterval(POLL).atMost(LIMIT)
+        Waiting.await("Nomad's last evaluations")
+                .pollInterval(POLL)
+                .atMost(LIMIT)
                 .until(() -> cluster.timeline().since(removed).compareTo(LATE_EVALUATIONS) > 0);
         if (!cluster.nomad().inNamespace("*").evaluations().list().isEmpty()) {
             awaitRemoval();
@@ -260,8 +263,8 @@ private static final Duration POLL = Duration.ofMillis(50);
             cluster.timeline().record(new Observation.LogLine("nonet", "reset", "left: " + found.get(0) + others));
         }
         leftovers = found;
- hadLeftovers = hadLeftovers || !found.isEmpty();
- return found.isEmpty();
+        hadLeftovers = hadLeftovers || !found.isEmpty();
+        return found.isEmpty();
     }
 
     /** Records that all nodes and agents are up: the run of a test that did not launch the cluster has no other record of this. */

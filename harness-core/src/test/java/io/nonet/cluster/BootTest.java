@@ -41,7 +41,7 @@ class BootTest {
                 .isThrownBy(() -> boot.awaitReady(Duration.ofMillis(200), false))
                 .withMessageContaining("consul-0: Consul does not answer; the machine is up")
                 .withMessageContaining("no agent was ever reached, for example https://127.0.0.1:1");
-}
+    }
 
     @Test
     void aSlowHostGetsMoreTimeAndTheFailureNamesAllOfIt(@TempDir Path folder) {

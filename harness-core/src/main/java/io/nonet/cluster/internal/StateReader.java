@@ -15,6 +15,7 @@ import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterState.FailingCheck;
 import io.nonet.cluster.internal.ClusterState.Scoped;
 import io.nonet.topology.Agent;
@@ -56,13 +57,17 @@ final class StateReader {
     }
 
     private ClusterState read() {
-        Parallel.forEach(AgentSystem.all(cluster), system -> {
-            if (system.agent() == Agent.NOMAD) {
-                readNomad(system);
-            } else {
-                readConsul(system);
-            }
-        });
+        try {
+            Parallel.forEach(AgentSystem.all(cluster), system -> {
+                if (system.agent() == Agent.NOMAD) {
+                    readNomad(system);
+                } else {
+                    readConsul(system);
+                }
+            });
+        } catch (EnvironmentUnusableException e) {
+            gaps.add("the cluster's state: " + e.problem());
+        }
         return new ClusterState(
                 servers.stream().sorted().toList(),
                 listed("nodes", NodeStub.class).stream().map(Scoped::value).toList(),
@@ -107,6 +112,9 @@ final class StateReader {
                     .orElse("none"));
         } catch (ApiException e) {
             return Optional.of("none");
+        } catch (EnvironmentUnusableException e) {
+            // The server was not even asked.
+            throw e;
         } catch (RuntimeException e) {
             return Optional.empty();
         }

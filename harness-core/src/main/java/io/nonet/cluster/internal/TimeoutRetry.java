@@ -1,5 +1,6 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import java.io.EOFException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
@@ -72,6 +73,9 @@ public final class TimeoutRetry {
             for (S server : List.copyOf(open)) {
                 try {
                     return Optional.of(againAfterHangUp(() -> call.apply(server, limit)));
+                } catch (EnvironmentUnusableException e) {
+                    // No other server would be reached either.
+                    throw e;
                 } catch (RuntimeException e) {
                     failures.add(e);
                     if (!isTimeout(e)) {

@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ClusterAccess {
     /** No program listens on this port. */
- static final int CLOSED_PORT = 1;
+    static final int CLOSED_PORT = 1;
 
-private static final int CONNECT_MILLIS = 500;
+    private static final int CONNECT_MILLIS = 500;
 
     final RelayContainer relay;
     private final Engine engine;
@@ -86,8 +86,10 @@ private static final int CONNECT_MILLIS = 500;
      * @throws EnvironmentUnusableException if the engine is lost or has stalled
      */
     int port(String name, int port) {
-        if (relay.connect().isEmpty() && relay.isOver()) { return CLOSED_PORT; }
- return tunnels.computeIfAbsent(name, _ -> new ConcurrentHashMap<>())
+        if (relay.connect().isEmpty() && relay.isOver()) {
+            return CLOSED_PORT;
+        }
+        return tunnels.computeIfAbsent(name, _ -> new ConcurrentHashMap<>())
                 .computeIfAbsent(port, _ -> listen(name, port))
                 .port();
     }

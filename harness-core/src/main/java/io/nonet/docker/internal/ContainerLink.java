@@ -1,8 +1,5 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.atomic.LongAccumulator;
-import static java.util.Objects.requireNonNull;
-
 import com.github.dockerjava.api.exception.DockerException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -18,7 +15,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.awaitility.core.ConditionTimeoutException;
@@ -116,8 +113,11 @@ final class ContainerLink {
         Streams.Ending ending =
                 through.run(command, input, () -> hostSpeed().stretch(limit), EngineHttpClient.TO_ANSWER);
         COMMAND.accumulate(System.nanoTime() - start);
- ROUND_TRIP.accumulate(latency.roundTrip().isZero() ? Long.MAX_VALUE : latency.roundTrip().toNanos());
-return new ExecResult(ending.exitCode(), ending.stdout(), ending.stderr());
+        ROUND_TRIP.accumulate(
+                latency.roundTrip().isZero()
+                        ? Long.MAX_VALUE
+                        : latency.roundTrip().toNanos());
+        return new ExecResult(ending.exitCode(), ending.stdout(), ending.stderr());
     }
 
     /**

@@ -59,7 +59,6 @@ record DockerMachine(
         AtomicReference<Map<Integer, Integer>> ports,
         Optional<HostPorts> reserved)
         implements Machine, InContainer {
-    
 
     /** Exists from a power cut until the container starts again, and keeps any process from opening a stream. */
     private static final String OFF = "/dev/nonet-off";

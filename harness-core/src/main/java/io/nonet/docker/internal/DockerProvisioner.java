@@ -256,6 +256,9 @@ public final class DockerProvisioner implements Provisioner {
         } catch (DockerException e) {
             String answer = String.valueOf(e.getMessage());
             if (answer.contains("overlap")) {
+                // Before version 25, the engine gives one name to two networks that are created at the same time.
+                EngineNetworks.awaitNetworkWith(connected(), subnet);
+                requireFreeName(topology.name(), lease);
                 return Optional.empty();
             }
             if (answer.contains("already exists")) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Network;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Subnet;
 import java.io.IOException;
 import java.net.InterfaceAddress;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * What a new network of an engine has to fit in with.
@@ -88,6 +90,17 @@ record EngineNetworks(Map<String, String> used, Map<String, String> options, boo
         } catch (IOException | DockerException e) {
             // An engine may forbid its host's network to containers.
             return Map.of();
+        }
+    }
+
+    /** Waits a moment until the engine lists a network that it is still creating, and for which it has refused this subnet. */
+    static void awaitNetworkWith(Engine engine, Subnet subnet) {
+        try {
+            Waiting.await("the network that has " + subnet)
+                    .atMost(Duration.ofSeconds(5))
+                    .until(() -> read(engine, true, "").userOf(subnet).isPresent());
+        } catch (ConditionTimeoutException expected) {
+            // It was removed, or is none of the engine's.
         }
     }
 

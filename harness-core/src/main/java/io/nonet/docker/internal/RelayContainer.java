@@ -124,8 +124,10 @@ final class RelayContainer {
     }
 
     private void start() {
- try { startUnlessRunning(); } catch (NotFoundException e) {
-ClusterResources resources = ClusterResources.find(engine.docker, cluster);
+        try {
+            startUnlessRunning();
+        } catch (NotFoundException e) {
+            ClusterResources resources = ClusterResources.find(engine.docker, cluster);
             // A new container would keep the network of a cluster that is being removed.
             Optional<String> image = resources.nodeImage().filter(_ -> resources.hasNetwork(network));
             if (image.isEmpty()) {
@@ -183,9 +185,11 @@ ClusterResources resources = ClusterResources.find(engine.docker, cluster);
     }
 
     /** Whether its cluster is gone. */
- boolean isOver() { return isOver; }
+    boolean isOver() {
+        return isOver;
+    }
 
-/** Leaves the container to the removal of its cluster. */
+    /** Leaves the container to the removal of its cluster. */
     void close() {
         isOver = true;
         link.drop();

@@ -122,10 +122,10 @@ final class Ryuk {
                 .failFast(() -> link.current().isEmpty())
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
- // Throws once it has exited.
- engine.docker.inspectContainerCmd(ryuk).exec();
- register(sockets.create(Duration.ZERO), PORT);
-});
+                    // Throws once it has exited.
+                    engine.docker.inspectContainerCmd(ryuk).exec();
+                    register(sockets.create(Duration.ZERO), PORT);
+                });
         link.connect().atEnd(() -> Thread.startVirtualThread(() -> holdAgain(engine, machineImage, ryuk)));
     }
 

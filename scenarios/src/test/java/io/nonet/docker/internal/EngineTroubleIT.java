@@ -12,6 +12,7 @@ import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Evidence;
 import io.nonet.cluster.internal.LaunchFailure;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
@@ -151,6 +152,10 @@ class EngineTroubleIT {
         assertThatThrownBy(() -> cluster.consul().kv().put("key", "value"))
                 .isInstanceOf(EnvironmentUnusableException.class);
         assertThatThrownBy(() -> cluster.leaders().nomad()).isInstanceOf(EnvironmentUnusableException.class);
+        assertThat(Evidence.of(cluster, List.of()).summary())
+                .singleElement()
+                .asString()
+                .contains("engine");
         Waiting.await("the end of the relay, which tells other builds that the cluster is abandoned")
                 .atMost(LIMIT)
                 .until(() -> containers().stream()
