@@ -76,7 +76,11 @@ public final class LinkControl {
      *     jitter in milliseconds, such as {@code 200:50}. A rule refers to a delay by its position in this list, from 1, in hexadecimal
      */
     record NodeState(List<Proxy> proxies, List<String> outgoing, List<String> incoming, List<String> delays) {
-        private boolean hasRules() {
+        private boolean onlyAddsRulesTo(NodeState was) {
+ return proxies.equals(was.proxies) && outgoing.containsAll(was.outgoing) && incoming.containsAll(was.incoming);
+}
+
+private boolean hasRules() {
             return !outgoing.isEmpty() || !incoming.isEmpty();
         }
     }
@@ -266,10 +270,8 @@ public final class LinkControl {
             }
             commands.add(SavedFaults.command(machine, state));
             List<Proxy> assumed = was.orElse(state).proxies();
-            boolean changesProxies = was.isEmpty() || !assumed.equals(state.proxies());
-            if (changesProxies
-                    ? new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands)
-                    : allSucceed(machine, commands)) {
+            // Healing asks Toxiproxy in any case, since it may have begun to hang meanwhile.
+ if (was.filter(state::onlyAddsRulesTo).isPresent() ? allSucceed(machine, commands) : new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands)) {
                 return;
             }
             List<Runnable> steps = new ArrayList<>(List.of(save(node, state)));
