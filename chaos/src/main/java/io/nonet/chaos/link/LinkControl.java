@@ -77,10 +77,12 @@ public final class LinkControl {
      */
     record NodeState(List<Proxy> proxies, List<String> outgoing, List<String> incoming, List<String> delays) {
         private boolean onlyAddsRulesTo(NodeState was) {
- return proxies.equals(was.proxies) && outgoing.containsAll(was.outgoing) && incoming.containsAll(was.incoming);
-}
+            return proxies.equals(was.proxies)
+                    && outgoing.containsAll(was.outgoing)
+                    && incoming.containsAll(was.incoming);
+        }
 
-private boolean hasRules() {
+        private boolean hasRules() {
             return !outgoing.isEmpty() || !incoming.isEmpty();
         }
     }
@@ -271,7 +273,9 @@ private boolean hasRules() {
             commands.add(SavedFaults.command(machine, state));
             List<Proxy> assumed = was.orElse(state).proxies();
             // Healing asks Toxiproxy in any case, since it may have begun to hang meanwhile.
- if (was.filter(state::onlyAddsRulesTo).isPresent() ? allSucceed(machine, commands) : new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands)) {
+            if (was.filter(state::onlyAddsRulesTo).isPresent()
+                    ? allSucceed(machine, commands)
+                    : new Toxiproxy(machine).changeAtOnce(assumed, state.proxies(), commands)) {
                 return;
             }
             List<Runnable> steps = new ArrayList<>(List.of(save(node, state)));

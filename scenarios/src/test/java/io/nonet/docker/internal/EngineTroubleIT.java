@@ -153,9 +153,8 @@ class EngineTroubleIT {
                 .isInstanceOf(EnvironmentUnusableException.class);
         assertThatThrownBy(() -> cluster.leaders().nomad()).isInstanceOf(EnvironmentUnusableException.class);
         assertThat(Evidence.of(cluster, List.of()).summary())
-                .singleElement()
-                .asString()
-                .contains("engine");
+                .isNotEmpty()
+                .allMatch(line -> line.contains("The engine"));
         Waiting.await("the end of the relay, which tells other builds that the cluster is abandoned")
                 .atMost(LIMIT)
                 .until(() -> containers().stream()
