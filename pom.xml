@@ -256,6 +256,11 @@
             </dependency>
             <dependency>
                 <groupId>com.github.docker-java</groupId>
+                <artifactId>docker-java-core</artifactId>
+                <version>${docker-java.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.docker-java</groupId>
                 <artifactId>docker-java-transport</artifactId>
                 <version>${docker-java.version}</version>
             </dependency>
@@ -676,7 +681,7 @@
                     </execution>
                     <execution>
                         <!-- Maven takes this POM through all phases before any module, so a build that cannot pass ends at once. -->
-                        <id>docker-and-images</id>
+                        <id>docker</id>
                         <inherited>false</inherited>
                         <phase>pre-integration-test</phase>
                         <goals>
@@ -691,14 +696,11 @@
                                 </delete>
                                 <property name="problemFile" location="${project.build.directory}/prepare.txt" />
                                 <echo file="${problemFile}" message="cluster-tests/prepare has failed; see its output above.${line.separator}${withoutDocker}" />
-                                <!-- The group smoke needs no other images than this class. -->
-                                <condition property="chosen" value="LeaderElectionScenario">
-                                    <equals arg1="${groups}" arg2="smoke" />
-                                </condition>
                                 <condition property="chosen" value="${it.test}" else="${clusterTests}">
                                     <isset property="it.test" />
                                 </condition>
                                 <exec executable="${project.basedir}/cluster-tests/prepare" resultproperty="prepared" taskname="nonet">
+                                    <arg value="engine" />
                                     <arg value="${chosen}" />
                                     <arg value="${allClusterTests}" />
                                     <arg value="${problemFile}" />
@@ -892,6 +894,8 @@
                                 <!-- The fake agents in the test-jar of nonet-jobs need these, and it brings no dependencies. -->
                                 <dependency>io.nonet:nonet-harness-core:test-jar</dependency>
                                 <dependency>com.squareup.okhttp3:okhttp-tls</dependency>
+                                <!-- The build copies it into the jar of nonet-harness-core. -->
+                                <dependency>com.github.docker-java:docker-java-core</dependency>
                                 <!-- slf4j finds it while tests run. -->
                                 <dependency>ch.qos.logback:logback-classic</dependency>
                             </ignoredUnusedDeclaredDependencies>

@@ -68,10 +68,11 @@
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>
-        <!-- For the fake DigitalOcean, whose droplets can be containers. -->
+        <!-- The fake publisher of releases. -->
         <dependency>
-            <groupId>com.github.docker-java</groupId>
-            <artifactId>docker-java-api</artifactId>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-harness-core</artifactId>
+            <type>test-jar</type>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -98,10 +99,6 @@
                             <target>
                                 <property name="machine" value="${project.build.outputDirectory}/io/nonet/digitalocean/internal/setup" />
                                 <mkdir dir="${machine}" />
-                                <copy file="${project.basedir}/../images/versions.env" todir="${machine}" />
-                                <copy todir="${machine}">
-                                    <fileset dir="${project.basedir}/../images/publishers" />
-                                </copy>
                                 <tar destfile="${machine}/rootfs.tar" longfile="posix">
                                     <tarfileset dir="${project.basedir}/../images/rootfs" filemode="755" dirmode="755" username="root" group="root" uid="0" gid="0">
                                         <exclude name="**/config" />

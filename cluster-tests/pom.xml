@@ -110,6 +110,23 @@
                             <skip>${skipLanes}</skip>
                             <exportAntProperties>true</exportAntProperties>
                             <target unless="skipITs">
+                                <!-- The group smoke needs no other images than this class. -->
+                                <condition property="chosen" value="LeaderElectionScenario">
+                                    <equals arg1="${groups}" arg2="smoke" />
+                                </condition>
+                                <condition property="chosen" value="${it.test}" else="${clusterTests}">
+                                    <isset property="it.test" />
+                                </condition>
+                                <exec executable="${project.basedir}/prepare" resultproperty="prepared" taskname="nonet">
+                                    <arg value="images" />
+                                    <arg value="${chosen}" />
+                                    <arg value="${allClusterTests}" />
+                                </exec>
+                                <fail message="The images cannot be made; see the reason above.${line.separator}${withoutDocker}">
+                                    <condition>
+                                        <isfailure code="${prepared}" />
+                                    </condition>
+                                </fail>
                                 <!-- An engine may build images and yet run no cluster, as a rootless one does. Each test would fail at that. -->
                                 <java jar="${maven.multiModuleProjectDirectory}/cli/target/nonet.jar" fork="true" outputproperty="findings" resultproperty="doctor">
                                     <jvmarg value="-XX:TieredStopAtLevel=1" />

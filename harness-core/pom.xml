@@ -38,7 +38,7 @@
         <dependency>
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>okhttp-jvm</artifactId>
-            <!-- The jar has a copy of it: see own-okhttp below. -->
+            <!-- The jar has a copy of it: see own-copies below. -->
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -60,7 +60,13 @@
         </dependency>
         <dependency>
             <groupId>com.github.docker-java</groupId>
-            <artifactId>docker-java-api</artifactId>
+            <artifactId>docker-java-core</artifactId>
+            <!-- The jar has a copy of it: see own-copies below. -->
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcpg-jdk18on</artifactId>
         </dependency>
         <dependency>
             <groupId>com.github.docker-java</groupId>
@@ -139,7 +145,7 @@
             <!-- The sources of the machine image, so that the library alone can build it. -->
             <resource>
                 <directory>../images</directory>
-                <targetPath>io/nonet/docker/internal/images</targetPath>
+                <targetPath>io/nonet/image/internal/images</targetPath>
             </resource>
         </resources>
         <plugins>
@@ -147,7 +153,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-javadoc-plugin</artifactId>
                 <configuration>
-                    <!-- For the copy of OkHttp, which has no sources. -->
+                    <!-- For the copies of OkHttp and docker-java, which have no sources. -->
                     <additionalDependencies>
                         <additionalDependency>
                             <groupId>${project.groupId}</groupId>
@@ -176,15 +182,16 @@
                 <executions>
                     <execution>
                         <!-- OkHttp 4 and 5 have the same classes in artifacts of different names, so a build keeps both, and Nonet's would
-                             hide the user's. The copy is made before the compiler runs, so that all modules can name its classes. -->
-                        <id>own-okhttp</id>
+                             hide the user's. And the user's Testcontainers chooses the version of docker-java's API, which only the same version
+                             of its core fits. The copies are made before the compiler runs, so that all modules can name their classes. -->
+                        <id>own-copies</id>
                         <phase>generate-resources</phase>
                         <goals>
                             <goal>run</goal>
                         </goals>
                         <configuration>
                             <target xmlns:unless="ant:unless">
-                                <property name="copy" location="${project.build.directory}/okhttp-${okhttp.version}.zip" />
+                                <property name="copy" location="${project.build.directory}/okhttp-${okhttp.version}-docker-java-${docker-java.version}.zip" />
                                 <available property="isCopied" file="${copy}" />
                                 <sequential unless:set="isCopied">
                                     <delete dir="${project.build.outputDirectory}/nonet" />
@@ -193,6 +200,21 @@
                                         <zipfileset src="${com.squareup.okhttp3:okhttp-jvm:jar}" includes="okhttp3/**/*.class" />
                                         <zipfileset src="${com.squareup.okio:okio-jvm:jar}" includes="okio/**/*.class" />
                                         <zipfileset src="${org.jetbrains.kotlin:kotlin-stdlib:jar}" includes="kotlin/**/*.class" />
+                                        <zipfileset src="${com.github.docker-java:docker-java-api:jar}" includes="com/**/*.class" />
+                                        <zipfileset src="${com.github.docker-java:docker-java-core:jar}" includes="com/**/*.class" />
+                                        <zipfileset src="${com.google.guava:guava:jar}" includes="com/**/*.class" />
+                                        <zipfileset src="${commons-io:commons-io:jar}" includes="org/**/*.class" />
+                                        <zipfileset src="${org.apache.commons:commons-lang3:jar}" includes="org/**/*.class" />
+                                        <rule pattern="com.github.dockerjava.api.**" result="nonet.internal.@0" />
+                                        <rule pattern="com.github.dockerjava.core.**" result="nonet.internal.@0" />
+                                        <rule pattern="com.google.common.**" result="nonet.internal.@0" />
+                                        <rule pattern="org.apache.commons.io.**" result="nonet.internal.@0" />
+                                        <rule pattern="org.apache.commons.lang3.**" result="nonet.internal.@0" />
+                                        <!-- Of the other libraries, only the classes that these use. -->
+                                        <keep pattern="okhttp3.**" />
+                                        <keep pattern="okio.**" />
+                                        <keep pattern="kotlin.**" />
+                                        <keep pattern="com.github.dockerjava.**" />
                                         <rule pattern="okhttp3.**" result="nonet.internal.@0" />
                                         <rule pattern="okio.**" result="nonet.internal.@0" />
                                         <rule pattern="kotlin.**" result="nonet.internal.@0" />

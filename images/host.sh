@@ -2,9 +2,9 @@
 # Functions that Nonet's scripts share to prepare this computer: they install packages, start Docker, lock files and limit run
 # times. They must also work on macOS, which has Bash 3.2 and Perl, but neither flock nor timeout.
 
-install=${NONET_INSTALL:-yes} # no: install nothing, and print what is missing
-last_words=                   # a file that gets the reason of a failure, for a caller that prints it later
-otherwise=                    # a further way out of any failure
+install=${NONET_INSTALL:-yes}    # no: install nothing, and print what is missing
+last_words=${NONET_LAST_WORDS:-} # a file that gets the reason of a failure, for a caller that prints it later
+otherwise=                       # a further way out of any failure
 
 # missing WHAT REMEDY: prints what is missing and what to do about it, and exits with the code for an unusable environment.
 missing() {
@@ -60,59 +60,31 @@ apt_install() {
 
 # quietly COMMAND…: runs COMMAND, and hides its output unless it fails. Then it prints the last 30 lines.
 output=
-quietly() { with_progress "" 0 "$@"; }
+quietly() { with_progress "" "$@"; }
 
-# with_progress WHAT STEPS COMMAND…: runs COMMAND quietly, and tells every 20 s that WHAT goes on, by the caller's function "say".
-# STEPS is the number of lines that COMMAND prints, or 0 if that is unknown.
+# with_progress WHAT COMMAND…: runs COMMAND quietly, and tells every 20 s that WHAT goes on, by the caller's function "say".
 with_progress() {
-    local what=$1 steps=$2 began=$SECONDS asked share="" status=0
-    shift 2
+    local what=$1 began=$SECONDS asked status=0
+    shift
     output=$(mktemp)
     # The pipe carries nothing, and closes when COMMAND ends. In Bash 3.2 only the time tells that from a time-out of read.
     { "$@" >"$output" 2>&1 || exit; } | while asked=$SECONDS && ! read -r -t 20 _ && [ $((SECONDS - asked)) -ge 19 ]; do
-        [ "$steps" = 0 ] || share=", step $(awk 'END { print NR }' "$output") of $steps"
-        [ -z "$what" ] || say "still $what ($((SECONDS - began)) s$share)"
+        [ -z "$what" ] || say "still $what ($((SECONDS - began)) s)"
     done || status=$?
     [ $status = 0 ] || tail -n 30 "$output" >&2
     rm -f "$output"
     return $status
 }
 
-# in_background COMMAND…: starts COMMAND beside this script, one at a time. The script must call stop_background when it exits.
-background="" background_words=""
-in_background() {
-    background_words=$(mktemp)
-    # This gives it a process group of its own, so that one signal ends all that it has started.
-    set -m
-    (
-        set +m
-        trap 'rm -f "$output"' EXIT
-        trap 'exit 130' TERM
-        last_words=$background_words "$@"
-    ) </dev/null &
-    background=$!
-    set +m
-}
-
-# await_background: waits for that command, if there is one. If it has failed, exits with its reason as the last lines.
-await_background() {
-    [ -n "$background" ] || return 0
-    local status=0
-    wait "$background" || status=$?
-    background=
-    cat "$background_words" >&2
-    rm -f "$background_words"
-    [ $status = 0 ] || exit $status
-}
-
-# check_background: like await_background, but does not wait.
-check_background() { kill -0 "$background" 2>/dev/null || await_background; }
-
-stop_background() {
-    [ -n "$background" ] || return 0
-    { kill -- "-$background" && wait "$background"; } 2>/dev/null || true
-    rm -f "$background_words"
-}
+# on_standard_streams COMMAND…: runs COMMAND with only standard input, output and error open. mmdebstrap passes the next free
+# file descriptor to dash, which fails if that has two digits ("Bad fd number").
+on_standard_streams() (
+    for descriptor in /proc/self/fd/*; do
+        descriptor=${descriptor##*/}
+        [ "$descriptor" -le 2 ] || eval "exec $descriptor>&-"
+    done
+    exec "$@" </dev/null
+)
 
 # within SECONDS COMMAND…: runs COMMAND. After SECONDS, kills it with all that it has started, and fails with 124.
 #
@@ -188,21 +160,10 @@ engine() {
     fi
     need dockerd "it runs the cluster's containers" docker.io moby-engine ""
     # From Debian 13 on, the docker command has its own package.
-    need docker "it builds the machine image" docker-cli docker-cli ""
+    need docker "it runs the commands of nonet exec" docker-cli docker-cli ""
     if engine_answers; then return; fi
     [ "$install" = yes ] || missing "Docker is not running" "start it (systemctl start docker, or dockerd), or leave out --no-install"
     start_engine
-}
-
-# lacks_image BUILD OPTION…: fails if Docker has the images of the script BUILD with these options. Otherwise it starts Docker if
-# needed, and exits unless they may be built.
-lacks_image() {
-    local build=$1
-    shift
-    if within 10 "$build" --check "$@" >/dev/null 2>&1; then return 1; fi
-    engine "${DOCKER_HOST:-}"
-    [ "$install" = yes ] || "$build" --check "$@" >/dev/null \
-        || missing "the machine image is not built" "run images/build${*:+ $*} (takes minutes, only once), or leave out --no-install"
 }
 
 start_engine() {

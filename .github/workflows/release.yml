@@ -36,8 +36,35 @@ jobs:
           if-no-files-found: error
           retention-days: 7
 
-  publish:
+  # Users pull it with NONET_IMAGE_REPOSITORY=ghcr.io/OWNER/REPOSITORY. Its tag has the checksum of its recipe, and its architecture.
+  image:
     needs: build
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: |
+          export NONET_IMAGE_REPOSITORY=ghcr.io/${GITHUB_REPOSITORY,,}
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          images/build
+          docker push --all-tags "$NONET_IMAGE_REPOSITORY"
+        env:
+          TOKEN: ${{ github.token }}
+
+  publish:
+    needs: [build, image]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

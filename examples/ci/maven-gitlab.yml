@@ -1,31 +1,28 @@
-# Runs the tests of a Maven project that uses Nonet, with two pairs of versions. Copy this file to .gitlab-ci.yml,
-# and set the project's variable NONET to a URL from which your CI can clone Nonet.
-# The runner must use the Docker engine and the network of its host, where the machine images stay between runs.
-# The shell executor ignores the image, so its host needs those tools.
+# Runs the tests of a Maven project that uses Nonet. Copy this file to .gitlab-ci.yml, and set the project's variable NONET to a URL
+# from which your CI can clone Nonet. The runner must allow privileged services, as those of gitlab.com do.
+#
+# The first run on the default branch builds the nodes' image and pushes it to the project's registry. All later runs pull it.
 test:
-  image: maven:3.10-eclipse-temurin-25    # has Maven, a JDK, git, curl and bash
-  parallel:
-    matrix:
-      - CONSUL: 1.14.3
-        NOMAD: 1.6.3
-      - CONSUL: 1.13.9
-        NOMAD: 1.4.3
+  image: maven:3.10-eclipse-temurin-25
+  services: [docker:29-dind]
   variables:
-    NONET_CACHE: $CI_PROJECT_DIR/.nonet-cache
-    MAVEN_ARGS: -Dmaven.repo.local=$CI_PROJECT_DIR/.m2
-  cache:
-    key: nonet-$CONSUL-$NOMAD
-    paths: [.nonet-cache, .m2]
-  before_script:
-    - command -v docker || { apt-get update && apt-get install -y --no-install-recommends docker.io; }
+    DOCKER_HOST: tcp://docker:2376
+    DOCKER_TLS_CERTDIR: /certs
+    DOCKER_TLS_VERIFY: "1"
+    DOCKER_CERT_PATH: /certs/client
+    NONET_IMAGE_REPOSITORY: $CI_REGISTRY_IMAGE/nonet
   script:
-    - rm -rf ../nonet                    # of an earlier job on the same runner
-    - git clone --depth 1 "$NONET" ../nonet
-    - mvn -B -q -f ../nonet install -DskipTests -DskipScenarios -DskipChecks
-    - mvn -B test -Dnonet.runs=target/runs -Dnonet.consul=$CONSUL -Dnonet.nomad=$NOMAD
-  after_script:
-    - ../nonet/nonet report all target/runs
+    - export DOCKER_CONFIG=$(mktemp -d) LOGIN=$(printf %s "$CI_REGISTRY_USER:$CI_REGISTRY_PASSWORD" | base64 -w 0)
+    - printf '{"auths":{"%s":{"auth":"%s"}}}' "$CI_REGISTRY" "$LOGIN" >"$DOCKER_CONFIG/config.json"
+    - git clone --depth 1 "$NONET" /tmp/nonet && mvn -B -q -f /tmp/nonet install -DskipTests -DskipScenarios -DskipChecks
+    - mvn -B verify -Dnonet.runs=target/runs
+    # Only the push needs the docker command.
+    - |
+      if [ "$CI_COMMIT_BRANCH" = "$CI_DEFAULT_BRANCH" ]; then
+        apt-get -q update && apt-get -qy install --no-install-recommends docker.io
+        docker push --all-tags "$NONET_IMAGE_REPOSITORY"
+      fi
   artifacts:
     when: always
     paths: [target/runs]
-    reports: { junit: target/runs/junit.xml }
+    reports: { junit: target/surefire-reports/*.xml }

@@ -27,6 +27,7 @@ import java.time.Clock;
             "io.nonet.client",
             "io.nonet.cluster",
             "io.nonet.docker",
+            "io.nonet.image",
             "io.nonet.junit",
             "io.nonet.observe",
             "io.nonet.stream"
@@ -58,7 +59,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.nonet.docker..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("com.github.dockerjava..");
+            .resideInAPackage("..dockerjava..");
 
     /** The extension offers a Testcontainers resource, and a cluster exposes the user's containers. */
     @ArchTest
@@ -80,8 +81,11 @@ class ArchitectureTest {
             .resideInAnyPackage("..okhttp3..", "..okio..");
 
     @ArchTest
-    static final ArchRule nothingUsesBouncyCastle =
-            noClasses().should().dependOnClassesThat().resideInAPackage("org.bouncycastle..");
+    static final ArchRule bouncyCastleOnlyChecksSignatures = noClasses().that().doNotHaveSimpleName("PgpKey").should().dependOnClassesThat().resideInAPackage("org.bouncycastle..");
+
+    /** They may change or go with any version of Testcontainers, which the user's build chooses. */
+    @ArchTest
+    static final ArchRule nothingUsesTheShadedClassesOfTestcontainers = noClasses().should().dependOnClassesThat().resideInAPackage("org.testcontainers.shaded..");
 
     @ArchTest
     static final ArchRule onlyTheExtensionBringsAClock = noClasses()
@@ -105,6 +109,7 @@ class ArchitectureTest {
                         Cluster.class.getPackageName(),
                         Workarounds.class.getPackageName(),
                         DockerProvisioner.class.getPackageName(),
+                        "io.nonet.image.internal",
                         "io.nonet.junit.internal",
                         "io.nonet.cluster.internal.egress",
                         "io.nonet.cluster.internal.validation",

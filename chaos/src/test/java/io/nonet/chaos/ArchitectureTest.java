@@ -27,7 +27,7 @@ class ArchitectureTest {
     static final ArchRule onlyTheEngineModuleKnowsContainers = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..", "io.nonet.docker..");
+            .resideInAnyPackage("org.testcontainers..", "..dockerjava..", "io.nonet.docker..");
 
     /** A type that is missing could be injected, but its record could not be read again. */
     @ArchTest

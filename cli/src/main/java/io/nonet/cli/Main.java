@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import io.nonet.cli.internal.launch.BuildImagesCommand;
+import io.nonet.docker.internal.EngineChoice;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
@@ -90,9 +92,9 @@ public final class Main implements Callable<Integer> {
     private static final int NARROWEST_HELP = 55;
 
     /** Shells and scripts run these unasked. */
-    private static final Set<String> WITHOUT_CATCH_UP = Set.of("completion", "hold-ways", "warm-up");
+    private static final Set<String> WITHOUT_CATCH_UP = Set.of("build-images", "completion", "hold-ways", "warm-up");
 
-    /** All commands by name. The last two are hidden. */
+    /** All commands by name. The last three are hidden. */
     private static final Map<String, Supplier<CliCommand>> COMMANDS = new LinkedHashMap<>();
 
     static {
@@ -142,6 +144,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("selftest", SelftestCommand::new);
         COMMANDS.put("versions", VersionsCommand::new);
         COMMANDS.put("completion", CompletionCommand::new);
+        COMMANDS.put("build-images", BuildImagesCommand::new);
         COMMANDS.put("hold-ways", HoldTunnelsCommand::new);
         COMMANDS.put("warm-up", WarmUpCommand::new);
     }
@@ -178,6 +181,7 @@ public final class Main implements Callable<Integer> {
             // The logging library reads it when the first logger is created.
             System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "debug");
         }
+        EngineChoice.followDockerCommand();
         System.exit(new Main(CliContext.ofThisProcess(), debug).run(arguments));
     }
 

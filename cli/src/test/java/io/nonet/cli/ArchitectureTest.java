@@ -51,12 +51,10 @@ class ArchitectureTest {
     static final ArchRule containersAndHttpAreOthersBusiness = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.github.dockerjava..", "org.testcontainers..", "..okhttp3..");
+            .resideInAnyPackage("..dockerjava..", "org.testcontainers..", "..okhttp3..");
 
     @ArchTest
-    static final ArchRule bouncyCastleOnlyChecksSignatures = noClasses()
-            .that()
-            .doNotHaveSimpleName("PgpKey")
+    static final ArchRule nothingUsesBouncyCastle = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.bouncycastle..");

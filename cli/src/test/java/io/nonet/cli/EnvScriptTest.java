@@ -42,7 +42,6 @@ class EnvScriptTest {
         scripts = ScriptFolder.ofUser(folder);
         scripts.copy("nonet");
         scripts.copy("images/host.sh");
-        scripts.script("images/build", "#!/bin/sh\n");
         scripts.script("program/nonet.jar", "");
         scripts.script("program/lib/one.jar", "");
         for (String program : List.of("ls", "cksum", "env")) {

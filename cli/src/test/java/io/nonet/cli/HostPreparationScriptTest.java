@@ -1,5 +1,13 @@
 package io.nonet.cli;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.provider.CsvSource;
+import com.sun.net.httpserver.HttpServer;
+import io.nonet.image.internal.ImageRecipe;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.ExitCode;
@@ -12,20 +20,26 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which commands start Docker and build the machine image. The program runs as a user who is not root, with a fake docker. */
+/** Tests which commands start Docker and build the machine image. The program runs as a user who is not root, with a fake docker and a fake engine. */
 class HostPreparationScriptTest {
-    /** It answers, and has no image. Since it runs Windows containers, a build ends at its first step. */
-    private static final String WITHOUT_IMAGE = "echo \"$*\" >>\"$CALLS\"; [ $1 = version ] && echo windows/amd64\n";
+    private static final String FIT = """
+            {"CgroupVersion": "1", "MemoryLimit": true, "CPUShares": true, "CPUSet": true}""";
 
     @TempDir
     private Path folder;
 
     private ScriptFolder scripts;
+    private Optional<HttpServer> engine = Optional.empty();
+
+    @AfterEach
+    void stopTheEngine() {
+        engine.ifPresent(server -> server.stop(0));
+    }
 
     @BeforeEach
     void makeTheFolder() throws IOException {
         scripts = ScriptFolder.ofUser(folder);
-        scripts.standIn("sha256sum", "cat \"$@\" >/dev/null; echo 0123456789abcdef\n");
+        
         scripts.standIn("docker", "echo \"$*\" >>\"$CALLS\"; exit 1\n");
         scripts.standIn("dockerd", "");
         scripts.script("web.nomad", "job \"web\" {}\n");
@@ -64,28 +78,55 @@ class HostPreparationScriptTest {
     }
 
     @Test
-    void buildsTheMissingImage() throws Exception {
-        scripts.standIn("docker", WITHOUT_IMAGE);
-        assertThat(nonet("yes", "torture --offline")).isEqualTo(ExitCode.UNUSABLE);
-        assertThat(scripts.said()).contains("Cannot build the machine image", "switch it to Linux containers");
+    void refusesAnEngineThatCannotRunTheClusterBeforeItReadsAJob() throws Exception {
+        serve("{\"SecurityOptions\": [\"name=rootless\"]}", 404);
+
+        assertThat(nonet("yes", "try web.nomad")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("rootless").doesNotContain("image:");
     }
 
-    @Test
-    void noInstallOnlyNamesTheMissingImages() throws Exception {
-        scripts.standIn("docker", WITHOUT_IMAGE);
-        assertThat(nonet("no", "scenario run web-interfaces")).isEqualTo(ExitCode.UNUSABLE);
-        assertThat(scripts.said())
-                .contains("nonet: the machine image is not built", "run images/build --browser", "--no-install");
+    @ParameterizedTest
+    @ValueSource(strings = {"scenario run web-interfaces", "build-images --java"})
+    void noInstallOnlyNamesTheMissingImage(String command) throws Exception {
+        serve(FIT, 404);
+
+        assertThat(nonet("no", command)).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("nonet/machine", "--no-install");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--check, 0", "--check --java, 1", "--consul v1.14.3, 64", "--nomad=1.14, 64", "--vault latest, 64", "--nomad 1.6.3+ent, 3"})
+    void theCommandForImagesChecksThemAndItsOptions(String options, int exitCode) throws Exception {
+        serve(FIT, 200);
+
+        assertThat(nonet("yes", "build-images " + options)).as(scripts.said()).isEqualTo(exitCode);
     }
 
     @Test
     void completesTheClassArchiveOnceTheImageIsThere() throws Exception {
-        scripts.standIn("docker", "echo 0123456789abcdef\n");
+        serve(FIT, 200);
         scripts.script("nonet", "echo \"script $*\" >>\"$CALLS\"\n");
 
-        // The launch then fails, since no engine listens.
-        assertThat(nonet("yes", "up", "-Dnonet.script=nonet")).isEqualTo(ExitCode.UNUSABLE);
+        // The launch then fails, since this engine creates nothing.
+        assertThat(nonet("yes", "up", "-Dnonet.script=nonet")).as(scripts.said()).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.calls()).containsExactly("script warm-up");
+    }
+
+    /** Starts an engine that answers each call about an image with this status, and has no containers. */
+    private void serve(String info, int ofImages) throws IOException {
+        String image = "{\"Id\": \"1\", \"Config\": {\"Labels\": {\"nonet.content\": \"" + ImageRecipe.machine().checksum() + "\"}}}";
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", call -> {
+            try (call) {
+                String path = call.getRequestURI().getPath();
+                boolean isImage = path.startsWith("/images/nonet");
+                byte[] body = (isImage ? image : path.matches(".*(/json|/networks)") ? "[]" : path.equals("/volumes") ? "{\"Volumes\": []}" : info).getBytes(StandardCharsets.UTF_8);
+                call.sendResponseHeaders(isImage ? ofImages : call.getRequestMethod().equals("GET") ? 200 : 500, body.length);
+                call.getResponseBody().write(body);
+            }
+        });
+        server.start();
+        engine = Optional.of(server);
     }
 
     private int nonet(String install, String command) throws IOException, InterruptedException {
@@ -102,7 +143,7 @@ class HostPreparationScriptTest {
                         "OPTION",
                         javaOption,
                         "DOCKER_HOST",
-                        "unix://" + folder.resolve("no-engine.sock"),
+                        engine.map(server -> "tcp://127.0.0.1:" + server.getAddress().getPort()).orElse("unix://" + folder.resolve("no-engine.sock")),
                         "NONET_INSTALL",
                         install),
                 "program",

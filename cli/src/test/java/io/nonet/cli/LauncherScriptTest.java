@@ -25,6 +25,7 @@ class LauncherScriptTest {
             """;
     private static final String JAVA = """
             [ "$1" != -version ] || { echo 'openjdk version "25" 2025-09-16' >&2; exit; }
+            [[ $* != *build-images* ]] || { all=$*; echo "image${all#*build-images}" >>"$CALLS"; [ ! -e ~/no-image ]; exit; }
             for argument in "$@"; do
                 case $argument in
                     -XX:ArchiveClassesAtExit=*) echo classes >"${argument#*=}" ;;
@@ -56,7 +57,6 @@ class LauncherScriptTest {
         scripts.real("sed");
         scripts.script("pom.xml", "<clusterTests>FirstIT</clusterTests>\n");
         scripts.script("cli/src/FirstIT.java", "    void one() {");
-        scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n");
         scripts.standIn("docker", "echo engine >>\"$CALLS\"\n");
         scripts.script("scenarios/test-envoy", "#!/bin/sh\n");
         scripts.script("cluster-tests/images", "#!/bin/sh\necho images of tests >>\"$CALLS\"\n");
@@ -125,16 +125,15 @@ class LauncherScriptTest {
 
     @Test
     void rebuildsTheClassArchiveThatWasBuiltWithoutTheImage() throws Exception {
-        scripts.script("images/build", "#!/bin/sh\nexit 1\n");
+        scripts.script("no-image", "");
         nonet("doctor");
         assertThat(scripts.calls()).contains("java warm-up");
         scripts.forgetCalls();
         nonet("doctor");
         assertThat(scripts.calls()).containsExactly("java with archive", "java may call nonet", "java doctor");
         scripts.forgetCalls();
-        scripts.script("images/build", "#!/bin/sh\n");
+        Files.delete(folder.resolve("no-image"));
         // The program contains this file. Keep it old, so that the script does not build the program again.
-        Files.setLastModifiedTime(folder.resolve("images/build"), FileTime.fromMillis(0));
         nonet("warm-up");
         nonet("up");
         assertThat(scripts.calls()).containsExactly("java warm-up", "java with archive", "java up");
@@ -149,7 +148,7 @@ class LauncherScriptTest {
     @Test
     void verifyNeedsDockerAndImage() throws Exception {
         assertThat(nonet("verify")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check", "mvn -B verify");
+        assertThat(scripts.calls()).containsExactly("engine", "mvn -B verify");
     }
 
     @Test
@@ -159,9 +158,9 @@ class LauncherScriptTest {
         assertThat(scripts.calls()).endsWith("mvn -B verify -Pall -DskipChecks");
 
         scripts.forgetCalls();
-        assertThat(scripts.run(Map.of(), "cluster-tests/prepare", "*Scenario, *IT", "true"))
+        assertThat(scripts.run(Map.of(), "cluster-tests/prepare", "images", "*Scenario, *IT", "true"))
                 .isZero();
-        assertThat(scripts.calls()).containsExactly("image --check --all", "images of tests");
+        assertThat(scripts.calls()).containsExactly("engine", "image --all", "images of tests");
     }
 
     @Test
@@ -188,7 +187,6 @@ class LauncherScriptTest {
 
     @Test
     void verifyWithoutDockerNamesTheCommandForTheRest() throws Exception {
-        scripts.script("images/build", "#!/bin/sh\nexit 1\n");
         Files.delete(folder.resolve("bin/docker"));
         assertThat(nonet("verify")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said()).containsOnlyOnce("./mvnw verify -DskipScenarios");
@@ -263,16 +261,14 @@ class LauncherScriptTest {
     }
 
     @Test
-    void buildsTheImageOnceDockerAnswers() throws Exception {
-        scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n[ \"$1\" != --check ]\n");
+    void verifyAsksDockerBeforeItBuildsAnything() throws Exception {
         assertThat(nonet("verify")).isZero();
-        assertThat(scripts.calls()).startsWith("image --check", "engine").contains("image ");
+        assertThat(scripts.calls()).startsWith("engine");
     }
 
     /** The exit code 124 is that of a missed time limit. */
     @Test
     void asksASlowDockerAgain() throws Exception {
-        scripts.script("images/build", "#!/bin/sh\n[ \"$1\" != --check ]\n");
         scripts.standIn("docker", "[ -e ~/asked ] || { touch ~/asked; exit 124; }\n");
         assertThat(nonet("verify")).as(scripts.said()).isZero();
     }
@@ -284,7 +280,6 @@ class LauncherScriptTest {
         "Darwin, brew, brew install docker colima && colima start"
     })
     void saysHowToInstallDocker(String system, String installer, String command) throws Exception {
-        scripts.script("images/build", "#!/bin/sh\nexit 1\n");
         Files.delete(folder.resolve("bin/docker"));
         scripts.standIn("uname", "echo " + system + "\n");
         scripts.standIn(installer, "echo installs >>\"$CALLS\"\n");
@@ -295,7 +290,6 @@ class LauncherScriptTest {
 
     @Test
     void saysHowToGetAccessToDocker() throws Exception {
-        scripts.script("images/build", "#!/bin/sh\nexit 1\n");
         scripts.standIn(
                 "docker", "echo 'permission denied while trying to connect to the Docker daemon socket' >&2\nexit 1\n");
         assertThat(nonet("verify")).isEqualTo(ExitCode.UNUSABLE);
@@ -304,7 +298,6 @@ class LauncherScriptTest {
 
     @Test
     void namesTheDockerAddressThatDoesNotAnswer() throws Exception {
-        scripts.script("images/build", "#!/bin/sh\nexit 1\n");
         scripts.standIn("docker", "[ $1 = context ] && echo unix:///home/ada/.colima/docker.sock\n");
         assertThat(nonet("verify")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said()).contains("Docker does not answer at unix:///home/ada/.colima/docker.sock");

@@ -24,7 +24,7 @@ class ShardScriptTest {
                 List.of("cluster-tests/shard", "cluster-tests/run", "cluster-tests/outcomes", "images/host.sh")) {
             scripts.copy(own);
         }
-        scripts.script("cluster-tests/prepare", "#!/bin/sh\n");
+        scripts.script("cluster-tests/images", "#!/bin/sh\n");
         scripts.script("cluster-tests/durations.tsv", "3\tio.AIT\tone\n2\tio.BIT\tone\n1\tio.CIT\ttwo\n");
         scripts.script(".gitignore", "said\ncalls\nfates\nresults\n");
         scripts.script("nonet", """

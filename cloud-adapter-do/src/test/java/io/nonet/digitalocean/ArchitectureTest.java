@@ -47,7 +47,7 @@ class ArchitectureTest {
             .doNotBelongToAnyOf(Binaries.class, BuildSettings.class)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.github.dockerjava..", "org.testcontainers..", "io.nonet.docker..");
+            .resideInAnyPackage("..dockerjava..", "org.testcontainers..", "io.nonet.docker..");
 
     @ArchTest
     static final ArchRule nothingReadsTheEnvironment = noClasses()

@@ -68,6 +68,7 @@ final class ClusterPool implements AutoCloseable {
     private final Set<String> toRemove = ConcurrentHashMap.newKeySet();
     /** The topologies whose images are up to date. */
     private final Set<Topology> prepared = ConcurrentHashMap.newKeySet();
+    private final Map<Topology, EnvironmentUnusableException> unprepared = new ConcurrentHashMap<>();
     /** The threads that are launching a cluster. */
     private final Set<Thread> launching = ConcurrentHashMap.newKeySet();
     /** Each launch holds the read lock. */
@@ -205,16 +206,18 @@ final class ClusterPool implements AutoCloseable {
     Map<String, String> prepareImage(ClusterRequest request) {
         try {
             if (launcher().provisioner() instanceof DockerProvisioner docker) {
-                if (attached.isEmpty() && !prepared.contains(request.sharingKey())) {
-                    docker.prepare(request.topology(), LOG::info);
+                if (attached.isEmpty() && !prepared.contains(request.sharingKey()) && !unprepared.containsKey(request.sharingKey())) {
+                    ClassPath.explaining(() -> {
+ docker.prepare(request.topology(), LOG::info);
+ return true;});
                     prepared.add(request.sharingKey());
                 }
                 return Map.of(
                         "nonet/machine", docker.imageId(actualTopology(request).versions()));
             }
         } catch (EnvironmentUnusableException e) {
-            // Logged, because the launch fails only with the message that the image is missing.
-            LOG.warn("Cannot get the machine image for this test", e);
+            // The test fails with it when it asks for its cluster, so that it gets a run. No later test waits for the same failure.
+            unprepared.putIfAbsent(request.sharingKey(), e);
         }
         return Map.of();
     }
@@ -243,6 +246,9 @@ final class ClusterPool implements AutoCloseable {
 
     /** Launches a cluster with a unique name, and records the launch in the test's run. */
     private Cluster launch(ClusterRequest request, TestRun run) {
+        Optional.ofNullable(unprepared.get(request.sharingKey())).ifPresent(failure -> {
+            throw failure;
+        });
         ClassPath.awaitCheckOfKeys();
         String cluster = "nonet-test-" + UUID.randomUUID().toString().substring(0, 8);
         ClusterLauncher connected = launcher();

@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.OperatingSystem;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -92,6 +93,7 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
         if (running != null) {
             return;
         }
+        OperatingSystem.requireSupported();
         ClassPath.check();
         RunSettings settings = RunSettings.of(System.getProperties());
         Clock clock = Clock.systemUTC();

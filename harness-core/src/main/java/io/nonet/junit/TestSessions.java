@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.OperatingSystem;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -76,6 +77,7 @@ final class TestSessions {
             return;
         }
         try {
+            OperatingSystem.requireSupported();
             ClassPath.check();
             RunSettings settings = RunSettings.of(System.getProperties());
             ClusterRequest request = request(context, settings);
@@ -99,6 +101,7 @@ final class TestSessions {
             // JUnit goes on with the next test, which must not get a run.
             throw ClusterPool.beingStopped();
         }
+        OperatingSystem.requireSupported();
         ClassPath.check();
         RunSettings settings = RunSettings.of(System.getProperties());
         ClusterRequest request = request(context, settings);

@@ -30,7 +30,7 @@ class ArchitectureTest {
                             && !type.getPackageName().startsWith("io.nonet.observe")))
             .orShould()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..", "..okhttp3..", "java.net..");
+            .resideInAnyPackage("org.testcontainers..", "..dockerjava..", "..okhttp3..", "java.net..");
 
     @ArchTest
     static void classesWereReallyScanned(JavaClasses classes) {

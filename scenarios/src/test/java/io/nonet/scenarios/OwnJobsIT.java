@@ -6,7 +6,7 @@ import static io.nonet.scenarios.workload.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.EngineConnection;

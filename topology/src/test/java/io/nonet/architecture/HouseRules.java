@@ -141,11 +141,11 @@ public final class HouseRules {
             // The folder of a cluster.
             "ClusterDirectory|IgnoredFolder|LocalState|OperatorKey|SshAccess|HoldTunnelsCommand|DashboardServer",
             // The cache, and the state of droplets.
-            "UnfinishedFile|AgentBinaries|HashicorpReleases|MachineImage|UploadedPrograms|Budget|Journal|Reaper(Folder|Process)?",
+            "UnfinishedFile|AgentBinaries|ReleaseSite|MachineImage|ImageMaker|OwnProgram|UploadedPrograms|Budget|Journal|Reaper(Folder|Process)?",
             // The console of Gradle.
             "GradleInputs",
             // Temporary files.
-            "TemporaryFolder|ErrorReporter|UserCheck|OpenTestReport|ModuleExcerpt|KnownGoodJob");
+            "TemporaryFolder|Scripts|ErrorReporter|UserCheck|OpenTestReport|ModuleExcerpt|KnownGoodJob");
 
     @ArchTest
     public static final ArchRule noFileOfTheUserIsOverwritten = noClasses()

@@ -91,7 +91,7 @@ public enum Binaries {
 
         @Override
         public void build(Topology topology, Consumer<String> progress) {
-            engine.prepare(topology, progress);
+            engine.prepareImages(topology, progress);
             requireAmd64(engine.imageArchitecture(topology.versions()));
         }
 

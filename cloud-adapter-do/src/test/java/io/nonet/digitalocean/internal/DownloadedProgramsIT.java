@@ -9,7 +9,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
-import io.nonet.digitalocean.fake.FakePublisher;
+import io.nonet.cluster.testing.FakePublisher;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.digitalocean.internal.DigitalOcean.NodeDroplet;
 import io.nonet.digitalocean.internal.api.Pauses;

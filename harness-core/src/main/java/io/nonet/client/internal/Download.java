@@ -1,5 +1,7 @@
 package io.nonet.client.internal;
 
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -12,8 +14,9 @@ import nonet.internal.okhttp3.OkHttpClient;
 import nonet.internal.okhttp3.Request;
 import nonet.internal.okhttp3.Response;
 
-/** Reads a file from a web server outside the cluster, such as a release site. Follows redirects, and uses the JVM's proxy settings. */
+/** Reads a file from a web server outside the cluster, such as a release site. Follows redirects. */
 public final class Download {
+    private static final String PROXY_LOGIN = "Proxy-Authorization";
     private static final OkHttpClient HTTP = new OkHttpClient.Builder()
             .connectTimeout(Duration.ofSeconds(5))
             .readTimeout(Duration.ofSeconds(30))
@@ -28,11 +31,26 @@ public final class Download {
      *
      * @throws IOException if the server cannot be reached within 5 s, is silent for 30 s, or answers with an error
      */
-    public static InputStream open(URI file) throws IOException {
-        return open(file, HTTP);
+    public static InputStream open(URI file, Proxies proxies) throws IOException {
+        return open(
+                file,
+                HTTP.newBuilder()
+                        .proxySelector(proxies)
+                        .proxyAuthenticator((_, refusal) -> withLogin(refusal.request(), proxies))
+                        .build());
     }
 
-    /** Like {@link #open(URI)}, with one time limit for everything up to the file's last byte. */
+    /** The request again, with the proxy's login. Null if there is none, or if the proxy has refused it. */
+    private static @Nullable Request withLogin(Request request, Proxies proxies) {
+        return proxies.of(request.url().uri())
+                .map(URI::getUserInfo)
+                .filter(_ -> request.header(PROXY_LOGIN) == null)
+                .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)))
+                .map(login -> request.newBuilder().header(PROXY_LOGIN, login).build())
+                .orElse(null);
+    }
+
+    /** Opens a file by the JVM's proxy settings alone, with one time limit for everything up to its last byte. */
     public static InputStream open(URI file, Duration limit) throws IOException {
         return open(
                 file, HTTP.newBuilder().connectTimeout(limit).callTimeout(limit).build());

@@ -1,5 +1,8 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.observe.internal.FileErrors;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -19,5 +22,14 @@ public final class CacheFolder {
             cache = Path.of(home.isEmpty() ? System.getProperty("user.home") : home, ".cache");
         }
         return cache.toAbsolutePath().resolve("nonet");
+    }
+
+
+    /** The error for a file of the cache that cannot be written. A build container often has no home folder for its user. */
+    public static EnvironmentUnusableException unwritable(IOException cause) {
+        return new EnvironmentUnusableException(
+                "Cannot write to Nonet's cache: " + FileErrors.fileAndReason(cause),
+                "Check the free disk space, or set NONET_CACHE to a folder that you may write to.",
+                cause);
     }
 }

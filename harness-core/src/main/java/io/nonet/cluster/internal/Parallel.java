@@ -1,5 +1,8 @@
 package io.nonet.cluster.internal;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.CompletionService;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -93,6 +96,26 @@ public final class Parallel {
     /** Runs all tasks in parallel and returns when all have ended. If one fails, throws its exception. */
     public static void run(List<Runnable> tasks) {
         forEach(tasks, Runnable::run);
+    }
+
+    /** Like {@link #run}, but the first failure interrupts the other tasks, so that it is told without a wait for their work. */
+    public static void runUntilFailure(List<Runnable> tasks) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            CompletionService<Boolean> ends = new ExecutorCompletionService<>(threads);
+            try {
+                List<Future<Boolean>> started = tasks.stream().map(task -> ends.submit(task, true)).toList();
+                for (int ended = 0; ended < started.size(); ended++) {
+                    ends.take().get();
+                }
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException known ? known : new CompletionException(e.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CompletionException(e);
+            } finally {
+                threads.shutdownNow();
+            }
+        }
     }
 
     /** The threads of some calls, for as long as they work on them. */

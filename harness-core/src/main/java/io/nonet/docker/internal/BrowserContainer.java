@@ -1,10 +1,13 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.HostConfig;
+import io.nonet.image.internal.ImageRecipe;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.stream.internal.RemoteSockets;
 import io.nonet.stream.internal.Tunnel;
@@ -24,13 +27,14 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A container with Chromium and ChromeDriver, from the image {@code nonet/browser} that {@code images/build --browser} builds.
+ * A container with Chromium and ChromeDriver, from the image {@code nonet/browser} .
  *
  * <p>Neither program has authentication, and the browser may hold the operator's certificate. So both listen only inside the container, and
  * nginx passes on the requests whose path begins with a secret. Its processes run as an ordinary user without capabilities.
  */
 public final class BrowserContainer implements AutoCloseable {
-    private static final String IMAGE = "nonet/browser:latest";
+    private static final Logger LOG = LoggerFactory.getLogger(BrowserContainer.class);
+
     /** The user id from images/browser/Dockerfile. */
     private static final int USER = 1000;
 
@@ -92,16 +96,17 @@ public final class BrowserContainer implements AutoCloseable {
      * @param cluster the name of the cluster that it belongs to; any unused name if there is none
      * @param name the container's name, unique in the cluster
      * @param files in {@code /etc/browser}, as {@code images/browser/rootfs/usr/local/lib/nonet/browser} reads them
-     * @throws EnvironmentUnusableException if the image is missing, or the container does not start
+     * @throws EnvironmentUnusableException if the image cannot be made, or the container does not start
      */
     public static BrowserContainer start(String cluster, String name, List<MachineFile> files) {
         Engine engine = Engine.connect();
-        requireImage(engine.docker);
+        ImageRecipe image = ImageRecipe.browser();
+        ImageMaker.of(engine, LOG::info).provide(image);
         HostConfig host = HostConfig.newHostConfig()
                 .withCapDrop(Capability.ALL)
-                .withSecurityOpts(List.of("no-new-privileges", "seccomp=" + SECCOMP_PROFILE));
+                .withSecurityOpts(List.of("no-new-privileges", Unconfined.WITHOUT_APPARMOR, "seccomp=" + SECCOMP_PROFILE));
         var container =
-                SideContainer.create(engine.docker, cluster, name, IMAGE, creating -> creating.withHostConfig(host));
+                SideContainer.create(engine.docker, cluster, name, image.name(), creating -> creating.withHostConfig(host));
         BrowserContainer browser = new BrowserContainer(engine, container);
         List<MachineFile> all = new ArrayList<>(files);
         all.add(new MachineFile("/etc/browser/nginx.conf", GATE.formatted(GATE_PORT, browser.secret), 0600));
@@ -116,17 +121,6 @@ public final class BrowserContainer implements AutoCloseable {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static void requireImage(DockerClient docker) {
-        try {
-            docker.inspectImageCmd(IMAGE).exec();
-        } catch (NotFoundException e) {
-            throw new EnvironmentUnusableException(
-                    "The engine has no image " + IMAGE + ", which contains the browser for the web interfaces.",
-                    "Run images/build --browser (a minute, once).",
-                    e);
         }
     }
 
@@ -152,7 +146,7 @@ public final class BrowserContainer implements AutoCloseable {
             } catch (IOException | DockerException e) {
                 throw new EnvironmentUnusableException(
                         "The browser cannot reach port " + port + " of this host: " + e.getMessage() + ".",
-                        "Run images/build --browser, and try again.",
+                        "Check the engine's log, and try again.",
                         e);
             }
         });

@@ -1,6 +1,6 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.stream.internal.Tunnel;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.InspectVolumeResponse;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Network;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Bind;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Machine;
@@ -303,8 +303,7 @@ record ClusterResources(
                 .forEach(volume -> Removal.ifPresent(
                         () -> docker.removeVolumeCmd(volume.getName()).exec()));
         // The network goes last: if this is interrupted, the next removal needs its topology label to find the cgroups.
-        networks.forEach(network ->
-                Removal.ifPresent(() -> docker.removeNetworkCmd(network.getId()).exec()));
+        networks.forEach(network -> Removal.ofNetwork(docker, network.getId()));
         if (hostCgroups && image.isEmpty()) {
             throw cgroupsLeft("may be left, but there is no image to check this with; look in");
         }

@@ -1,6 +1,6 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.ExecResult;
 import java.io.IOException;
 import java.io.InputStream;

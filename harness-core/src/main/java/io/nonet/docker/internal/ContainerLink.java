@@ -1,6 +1,6 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.HostSpeed;

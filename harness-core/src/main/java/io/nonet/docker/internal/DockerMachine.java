@@ -1,15 +1,16 @@
 package io.nonet.docker.internal;
 
+import io.nonet.image.internal.ImageRecipe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.ContainerPort;
-import com.github.dockerjava.api.model.NetworkSettings;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectContainerResponse;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.ContainerPort;
+import nonet.internal.com.github.dockerjava.api.model.NetworkSettings;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -193,6 +194,14 @@ record DockerMachine(
         }
     }
 
+    /** If a start fails, as for a port that is taken, Docker 29.0 to 29.9 forget the container's network, and start it without (moby 52480). */
+    static void start(DockerClient docker, String container, String network, String address) {
+        if (docker.inspectContainerCmd(container).exec().getNetworkSettings().getNetworks().isEmpty()) {
+            DockerNodes.connect(docker, container, network, address);
+        }
+        docker.startContainerCmd(container).exec();
+    }
+
     private String cluster() {
         return requireNonNull(
                         docker().inspectContainerCmd(id).exec().getConfig().getLabels())
@@ -215,10 +224,8 @@ record DockerMachine(
     /** Installs Java from an image, since the cluster may be offline. Below {@code /usr}, which Nomad gives to the chroot of each task. */
     @Override
     public void installJava(Consumer<String> progress) {
-        synchronized (DockerMachine.class) {
-            MachineImage.runBuildScript(engine.connection.dockerVariables(), List.of("--java"), progress);
-        }
-        MachineImage.copyFolder(docker(), "nonet/java:latest", "/java", id, "/usr/lib");
+        ImageMaker.of(engine, progress).provide(ImageRecipe.java());
+        MachineImage.copyFolder(docker(), ImageRecipe.java().name(), "/java", id, "/usr/lib");
         shell("ln -sf /usr/lib/java/bin/java /usr/bin/java");
     }
 
@@ -383,7 +390,7 @@ record DockerMachine(
             // The process that has cut its power may have been killed before it renamed the container.
             if (!isUp() || hasLostPower()) {
                 powerOff();
-                docker().startContainerCmd(id).exec();
+                start(docker(), id, cluster(), address);
             }
             // Updates the ports, in case the engine chooses them.
             isUp();

@@ -1,7 +1,8 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.ContainerNetwork;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.Machine;
@@ -72,8 +73,6 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
     @Override
     public Machine move(String cluster, NodeSpec node) {
         String container = MachineContainer.name(cluster, node.name());
-        var address =
-                new ContainerNetwork.Ipam().withIpv4Address(addresses(cluster).of(node));
         try {
             if (!engine.docker
                     .inspectContainerCmd(container)
@@ -87,16 +86,19 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
                         .withContainerId(container)
                         .exec();
             }
-            engine.docker
-                    .connectToNetworkCmd()
-                    .withNetworkId(cluster)
-                    .withContainerId(container)
-                    .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
-                    .exec();
-        } catch (DockerException e) {
+            connect(engine.docker, container, cluster, addresses(cluster).of(node));
+} catch (DockerException e) {
             throw refused("give " + node.name() + " another address", e);
         }
         return machine(cluster, node);
+    }
+
+    static void connect(DockerClient docker, String container, String network, String address) {
+        docker.connectToNetworkCmd()
+                .withNetworkId(network)
+                .withContainerId(container)
+                .withContainerNetwork(new ContainerNetwork().withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(address)))
+                .exec();
     }
 
     @Override

@@ -1,11 +1,19 @@
 package io.nonet.docker.internal;
 
+import io.nonet.topology.Agent;
+import io.nonet.cluster.internal.CacheFolder;
+import java.nio.file.Files;
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Program;
+import io.nonet.image.internal.Scripts;
+import java.util.stream.Stream;
+import java.net.SocketTimeoutException;
 import static java.util.Objects.requireNonNullElse;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.Network;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.Lease;
@@ -64,12 +72,8 @@ public final class DockerProvisioner implements Provisioner {
     private final Map<String, String> extraLabels;
     private final boolean withRyuk;
     private final Supplier<EngineConnection> finder;
-    private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
-    private final Set<String> preparedVaults = ConcurrentHashMap.newKeySet();
-    /** Not that of the engine, whose first call takes half a second. */
-    private final Object connectionLock = new Object();
+    private final Set<String> preparedImages = ConcurrentHashMap.newKeySet();
 
-    private @Nullable EngineConnection connection;
     private @Nullable Engine engine;
 
     DockerProvisioner(Supplier<EngineConnection> finder, Map<String, String> extraLabels, boolean withRyuk) {
@@ -79,7 +83,7 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /**
-     * Creates a provisioner for the engine of the {@code docker} command, or else the one that Testcontainers finds. Despite its name, this
+     * Creates a provisioner for the {@linkplain EngineChoice engine of this process}. Despite its name, this
      * does not connect yet. The first call that needs the engine does, and throws {@link EnvironmentUnusableException} if none answers.
      */
     public static DockerProvisioner connect() {
@@ -88,7 +92,7 @@ public final class DockerProvisioner implements Provisioner {
 
     /** Like {@link #connect()}; the provisioner also adds these labels to everything that it creates. */
     public static DockerProvisioner connect(Map<String, String> extraLabels) {
-        return new DockerProvisioner(EngineConnection::find, extraLabels, false);
+        return new DockerProvisioner(EngineChoice::ofThisProcess, extraLabels, false);
     }
 
     /**
@@ -96,7 +100,7 @@ public final class DockerProvisioner implements Provisioner {
      * removes everything that the provisioner creates when this process has ended, even if it was killed.
      */
     public static DockerProvisioner connectWithRyuk() {
-        return new DockerProvisioner(EngineConnection::find, Ryuk.labels(), true);
+        return new DockerProvisioner(EngineChoice::ofThisProcess, Ryuk.labels(), true);
     }
 
     @Override
@@ -111,66 +115,94 @@ public final class DockerProvisioner implements Provisioner {
      * @throws EnvironmentUnusableException if it cannot or may not; says what to do
      */
     public void startEngine(Consumer<String> progress) {
-        MachineImage.startEngine(progress);
-    }
-
-    /**
-     * Does what the first launch on a computer needs: it {@linkplain #startEngine starts Docker}, and builds the default machine image. Does
-     * nothing if that image is up to date.
-     *
-     * @param withBrowser whether to build the image of {@link BrowserContainer}, too
-     * @throws EnvironmentUnusableException if that fails, or if an image is missing without {@code NONET_INSTALL=yes}
-     */
-    public void prepareHost(boolean withBrowser, Consumer<String> progress) {
-        if (withBrowser || !preparedImages.contains(Versions.DEFAULT)) {
-            MachineImage.startEngineAndBuild(withBrowser ? List.of("--browser") : List.of(), progress);
-            preparedImages.add(Versions.DEFAULT);
+        try {
+            var _ = connected();
+        } catch (EnvironmentUnusableException e) {
+            // An engine that has stalled runs, and must not be started again.
+            if (e.getCause() instanceof SocketTimeoutException) {
+                throw e;
+            }
+            new Scripts(System.getenv()).startEngine(progress);
         }
     }
 
     /**
-     * Builds the machine images that a cluster of this topology needs, unless they exist and are up to date. This takes seconds if the
-     * default image exists and only the agents' versions differ, else minutes.
+     * Checks all that a cluster of this topology needs of the engine and that takes no image.
      *
-     * @param progress gets the lines of the build's output
-     * @throws EnvironmentUnusableException if a build fails; says why, and what to do
+     * @throws EnvironmentUnusableException if something is missing; says what to do
+     */
+    public void checkEngine(Topology topology) {
+        preflight().checkEngine(topology);
+    }
+
+    /**
+     * Checks the engine, and gives it the images that a cluster of this topology needs. That takes seconds if the default image exists and
+     * only the agents' versions differ, else minutes.
+     *
+     * @param progress gets a line for each step
+     * @throws EnvironmentUnusableException if the engine is unfit, or an image cannot be made; says why, and what to do
      */
     @Override
     public void prepare(Topology topology, Consumer<String> progress) {
+        // The recipes are read while the engine is found.
+        Supplier<List<ImageRecipe>> images = Parallel.begin(() -> imagesOf(topology));
         VersionCheck.requireUsable(topology);
-        // Beside the script. The first call that needs the engine tries again, and tells why it fails.
-        var _ = Parallel.begin(() -> docker().infoCmd().exec());
-        for (Versions versions : topology.allVersions()) {
-            if (!preparedImages.contains(versions)) {
-                MachineImage.build(dockerVariables(), versions, progress);
-                preparedImages.add(versions);
-            }
+        checkEngine(topology);
+        images.get().forEach(image -> prepare(image, progress));
+    }
+
+    /** Like {@link #prepare(Topology, Consumer)}, for images of which only the programs are needed. Any engine will do for that. */
+    public void prepareImages(Topology topology, Consumer<String> progress) {
+        VersionCheck.requireUsable(topology);
+        imagesOf(topology).forEach(image -> prepare(image, progress));
+    }
+
+    private static List<ImageRecipe> imagesOf(Topology topology) {
+        return Stream.concat(
+                        topology.allVersions().stream().map(ImageRecipe::machine),
+                        topology.vault() ? Stream.of(new VaultImage(topology.vaultVersion()).recipe()) : Stream.empty())
+                .toList();
+    }
+
+    /**
+     * Pulls or builds an image, unless the engine has it and it is up to date. Returns its name.
+     *
+     * @throws EnvironmentUnusableException if that fails, or with {@code NONET_INSTALL=no}
+     */
+    public String prepare(ImageRecipe image, Consumer<String> progress) {
+        if (!preparedImages.contains(image.name())) {
+            ImageMaker.of(connected(), progress).provide(image);
+            preparedImages.add(image.name());
         }
-        if (topology.vault() && !preparedVaults.contains(topology.vaultVersion())) {
-            new VaultImage(topology.vaultVersion()).build(dockerVariables(), progress);
-            preparedVaults.add(topology.vaultVersion());
-        }
+        return image.name();
+    }
+
+    /** Whether the engine has an image, and it is up to date. */
+    public boolean has(ImageRecipe image) {
+        return MachineImage.upToDate(docker(), image).isPresent();
+    }
+
+    /**
+     * Asks your own build of Consul, Nomad, Vault or OpenBao for its version.
+     *
+     * @param file built for the engine's platform
+     * @param wanted the version that it must have
+     * @throws EnvironmentUnusableException if it does not run there, or is something else
+     */
+    public Program identify(String name, Path file, Optional<String> wanted, Consumer<String> progress) {
+        prepare(ImageRecipe.machine(), progress);
+        return new OwnProgram(connected(), CacheFolder.of(System.getenv())).identify(name, file.toAbsolutePath(), wanted);
     }
 
     /**
      * Makes your own build of Vault or OpenBao available to clusters.
      *
-     * @param program built for the engine's platform
      * @return the {@linkplain Topology#vaultVersion version} that identifies it, which ends with a checksum
-     * @throws EnvironmentUnusableException if it does not run there
      */
-    public String prepareVault(Path program, Consumer<String> progress) {
-        return VaultImage.of(program, dockerVariables(), progress).version();
-    }
-
-    /**
-     * Builds the machine image with Traefik on top, unless it exists. Returns its name.
-     *
-     * @throws EnvironmentUnusableException if Traefik cannot be downloaded
-     */
-    public String prepareTraefik(Consumer<String> progress) {
-        MachineImage.runBuildScript(dockerVariables(), List.of("--traefik"), progress);
-        return "nonet/traefik:latest";
+    public String prepareVault(Path file, Consumer<String> progress) {
+        Program vault = identify("vault", file, Optional.empty(), progress);
+        prepare(ImageRecipe.vault(vault), progress);
+        return vault.version();
     }
 
     /** Like {@link #copyFromImage}, for the program of a version of Vault that was prepared. */
@@ -179,14 +211,22 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /**
-     * Builds a machine image with your own builds of Consul or Nomad.
+     * The program of an agent for an image: your own build if the folder has one, else a release.
      *
-     * @param programs the folder with the program consul, nomad or both, built for the engine's platform
-     * @return the versions that identify the image; those of your own programs end with a checksum
-     * @throws EnvironmentUnusableException if the build fails; says why, and what to do
+     * @param folder has the program consul, nomad or both, built for the engine's platform
+     * @param wanted its version; by default that of your build, else the usual one
+     * @throws EnvironmentUnusableException if the folder has neither, or a program is wrong
      */
-    public Versions prepare(Path programs, Optional<String> consul, Optional<String> nomad, Consumer<String> progress) {
-        return MachineImage.buildWithOwnPrograms(dockerVariables(), programs, consul, nomad, progress);
+    public Program programIn(Path folder, Agent agent, Optional<String> wanted, Consumer<String> progress) {
+        if (Stream.of(Agent.values()).noneMatch(any -> Files.isRegularFile(folder.resolve(any.label())))) {
+            throw new EnvironmentUnusableException(
+                    "--binaries: there is neither a file consul nor a file nomad in " + folder + ".",
+                    "Name the folder that holds one of them, or both.");
+        }
+        Path file = folder.resolve(agent.label());
+        return Files.isRegularFile(file)
+                ? identify(agent.label(), file, wanted, progress)
+                : new Program(agent.label(), wanted.orElse(Versions.DEFAULT.of(agent)));
     }
 
     @Override
@@ -422,14 +462,14 @@ public final class DockerProvisioner implements Provisioner {
         return ClusterResources.destroy(docker(), cluster);
     }
 
-    /** Checks all that a cluster of this topology needs. If this process cannot check the kernel, a temporary container does. */
+    /** Checks all that a cluster of this topology needs. A temporary container tries the kernel. */
     public List<Requirement> requirements(Topology topology) {
-        return preflight().requirementsWithProbe(topology);
+        return preflight().requirements(topology, false);
     }
 
     /** The environment variables that the {@code docker} command needs to use the same engine. */
     public Map<String, String> dockerVariables() {
-        return connection().dockerVariables();
+        return finder.get().dockerVariables();
     }
 
     /** The versions of Consul and Nomad for which machine images exist. */
@@ -526,7 +566,7 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     private Preflight preflight() {
-        return new Preflight(docker(), connection(), Path.of("/"));
+        return new Preflight(docker(), connected().connection, Path.of("/"), CacheFolder.of(System.getenv()));
     }
 
     private DockerClient docker() {
@@ -536,17 +576,9 @@ public final class DockerProvisioner implements Provisioner {
     /** Connects at the first call. */
     private synchronized Engine connected() {
         if (engine == null) {
-            engine = new Engine(connection(), connection().connect());
+            EngineConnection connection = finder.get();
+            engine = new Engine(connection, connection.connect());
         }
         return engine;
-    }
-
-    private EngineConnection connection() {
-        synchronized (connectionLock) {
-            if (connection == null) {
-                connection = finder.get();
-            }
-            return connection;
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.DockerClient;
+import org.jspecify.annotations.Nullable;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,15 +18,31 @@ final class Engine {
     /** By the id of the cluster's network, since a later cluster may have the same name. */
     private final Map<String, ClusterAccess> clusters = new ConcurrentHashMap<>();
 
+    private @Nullable String architecture;
+
     Engine(EngineConnection connection, DockerClient docker) {
         this.connection = connection;
         this.docker = docker;
     }
 
-    /** @throws io.nonet.cluster.EnvironmentUnusableException if no engine answers */
+    /** @throws EnvironmentUnusableException if no engine answers */
     static Engine connect() {
-        EngineConnection connection = EngineConnection.find();
+        EngineConnection connection = EngineChoice.ofThisProcess();
         return new Engine(connection, connection.connect());
+    }
+
+    /**
+     * The architecture of its containers, as Go names it. That may differ from this computer's.
+     *
+     * @throws EnvironmentUnusableException if they do not run Linux
+     */
+    synchronized String architecture() {
+        if (architecture == null) {
+            var version = docker.versionCmd().exec();
+            Preflight.requireLinux(version.getOperatingSystem());
+            architecture = version.getArch();
+        }
+        return architecture;
     }
 
     ContainerLink link(String container, Supplier<ContainerLink> otherwise) {

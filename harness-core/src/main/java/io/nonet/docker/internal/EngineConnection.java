@@ -1,10 +1,12 @@
 package io.nonet.docker.internal;
 
+import java.net.SocketTimeoutException;
+import io.nonet.cluster.internal.Waiting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.SSLConfig;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
@@ -33,14 +35,11 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.TransportConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
-import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
+import nonet.internal.com.github.dockerjava.core.DefaultDockerClientConfig;
+import nonet.internal.com.github.dockerjava.core.DockerClientImpl;
+import nonet.internal.com.github.dockerjava.core.LocalDirectorySSLConfig;
 
-/**
- * Finds the container engine and connects to it: the one that the {@code docker} command uses (DOCKER_HOST or a context), else the one in
- * Testcontainers' properties file, else the default socket, else whatever Testcontainers finds.
- */
+/** The address of a container engine, and the clients that call it. {@link EngineChoice} finds the one of this process. */
 public final class EngineConnection {
     /** The socket of an engine that runs as root on this host. */
     private static final Path DEFAULT_SOCKET = Path.of("/var/run/docker.sock");
@@ -51,7 +50,12 @@ public final class EngineConnection {
 
     private static final Set<String> SCHEMES = Set.of("unix", "tcp", "npipe");
     private static final List<String> TLS_FILES = List.of("ca.pem", "cert.pem", "key.pem");
-    private static final String DEFAULT_STRATEGY = "org.testcontainers.dockerclient.UnixSocketClientProviderStrategy";
+    
+    /** An engine answers a ping at once, even while it is busy. One that does not is refused before a user begins to wonder. */
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(7);
+
+    /** The longest single calls start a container or remove a large one on a busy machine. An engine that stalls is found out sooner. */
+    private static final Duration USUAL_SILENCE = Duration.ofMinutes(2);
 
     /** A configuration for sockets, which have no TLS. Without a context, docker-java loads all of Java's trusted certificates: a tenth of a second. */
     private static final SSLConfig UNUSED_TLS = () -> {
@@ -65,14 +69,11 @@ public final class EngineConnection {
     final @Nullable SSLConfig tls;
     /** Where the address was found, such as {@code DOCKER_HOST} or {@code Docker context colima}. */
     final String source;
-    /** Whether the {@code docker} command uses the same engine, without further settings. */
-    final boolean knownToDocker;
-
-    private EngineConnection(URI host, @Nullable SSLConfig tls, String source, boolean knownToDocker) {
+    
+    EngineConnection(URI host, @Nullable SSLConfig tls, String source) {
         this.host = host;
         this.tls = tls;
         this.source = source;
-        this.knownToDocker = knownToDocker;
     }
 
     /**
@@ -81,7 +82,7 @@ public final class EngineConnection {
      * @throws EnvironmentUnusableException if no engine answers
      */
     public static DockerClient open() {
-        return find().connect();
+        return EngineChoice.ofThisProcess().connect();
     }
 
     /**
@@ -91,90 +92,7 @@ public final class EngineConnection {
      * @throws EnvironmentUnusableException if there is no engine; a call throws it if the engine does not answer
      */
     public static DockerHttpClient openHttp(Duration silence) {
-        EngineConnection engine = find();
-        return http(engine.host, engine.tls, silence);
-    }
-
-    /**
-     * Finds the engine without connecting to it. Looks at, in this order: the settings of the {@code docker} command (DOCKER_HOST or a
-     * context), Testcontainers' properties file, the default socket, and whatever else Testcontainers finds.
-     *
-     * <p>Testcontainers comes last because its search takes about a second of CPU time, a fifth of a whole launch, and because it prefers
-     * an engine that it found earlier to DOCKER_HOST.
-     *
-     * @throws EnvironmentUnusableException if there is no engine, or Nonet cannot connect to the chosen one
-     */
-    static EngineConnection find() {
-        Map<String, String> environment = System.getenv();
-        Path home = Path.of(System.getProperty("user.home"));
-        return ofDockerCommand(environment, Path.of(environment.getOrDefault("HOME", home.toString())))
-                .orElseGet(() -> ofTestcontainers(home.resolve(".testcontainers.properties")));
-    }
-
-    /**
-     * The engine that the {@code docker} command is set to use: DOCKER_HOST, else the context of DOCKER_CONTEXT, else the current
-     * context. Empty if none of them is set.
-     *
-     * @param home the folder that contains {@code .docker}; ignored if DOCKER_CONFIG is set
-     * @throws EnvironmentUnusableException if the context does not exist, or Nonet cannot connect to such an address
-     */
-    static Optional<EngineConnection> ofDockerCommand(Map<String, String> environment, Path home) {
-        String config = environment.getOrDefault("DOCKER_CONFIG", "");
-        Path folder = config.isEmpty() ? home.resolve(".docker") : Path.of(config);
-        String host = environment.getOrDefault("DOCKER_HOST", "");
-        if (host.isEmpty()) {
-            return ofContext(folder, environment.getOrDefault("DOCKER_CONTEXT", ""));
-        }
-        String certificates = environment.getOrDefault("DOCKER_CERT_PATH", "");
-        Path tls = certificates.isEmpty() ? folder : Path.of(certificates);
-        boolean plain = environment.getOrDefault("DOCKER_TLS_VERIFY", "").isEmpty();
-        return Optional.of(parse(host, plain ? null : tls, "DOCKER_HOST"));
-    }
-
-    /**
-     * The engine of a context of the {@code docker} command, such as those of Docker Desktop, Colima and OrbStack. Empty for the default
-     * context, which means the default socket and has no file.
-     *
-     * <p>docker-java can read contexts too, but uses the default socket if the context does not exist.
-     */
-    private static Optional<EngineConnection> ofContext(Path folder, String chosen) {
-        Path config = folder.resolve("config.json");
-        String name = !chosen.isEmpty()
-                ? chosen
-                : Files.exists(config) ? readJson(config).path("currentContext").asText() : "";
-        if (name.isEmpty() || name.equals("default")) {
-            return Optional.empty();
-        }
-        String id = contextId(name);
-        Path file = folder.resolve("contexts/meta/" + id + "/meta.json");
-        if (!Files.exists(file)) {
-            throw new EnvironmentUnusableException(
-                    "There is no Docker context " + name + ": " + file + " is missing.",
-                    "List the contexts with docker context ls, and choose one with docker context use NAME or DOCKER_CONTEXT.");
-        }
-        Path certificates = folder.resolve("contexts/tls/" + id + "/docker");
-        String host = readJson(file).at("/Endpoints/docker/Host").asText();
-        return Optional.of(parse(host, Files.exists(certificates) ? certificates : null, "Docker context " + name));
-    }
-
-    private static JsonNode readJson(Path file) {
-        try {
-            return new ObjectMapper().readTree(file.toFile());
-        } catch (IOException e) {
-            throw new EnvironmentUnusableException(
-                    "Cannot read " + file + ", which names the container engine: " + e.getMessage(),
-                    "Correct the file, or set DOCKER_HOST, which takes precedence.",
-                    e);
-        }
-    }
-
-    /** The name of a context's folders, computed as in docker/cli's {@code contextdirOf}. */
-    private static String contextId(String name) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
-        }
+        return EngineChoice.ofThisProcess().http(silence);
     }
 
     /**
@@ -195,12 +113,12 @@ public final class EngineConnection {
             throw invalid(host, source, null);
         }
         if (!tcp) {
-            return new EngineConnection(uri, null, source, true);
+            return new EngineConnection(uri, null, source);
         }
         if (uri.getPort() == -1) {
             uri = URI.create("tcp://" + uri.getHost() + (certificates == null ? ":2375" : ":2376"));
         }
-        return new EngineConnection(uri, certificates == null ? null : readTls(certificates, source), source, true);
+        return new EngineConnection(uri, certificates == null ? null : readTls(certificates, source), source);
     }
 
     private static SSLConfig readTls(Path folder, String source) {
@@ -231,55 +149,40 @@ public final class EngineConnection {
                 cause);
     }
 
-    private static EngineConnection ofTestcontainers(Path properties) {
-        if (!choosesEngine(properties) && Files.exists(DEFAULT_SOCKET)) {
-            return defaultSocket();
-        }
-        try {
-            TransportConfig found = DockerClientFactory.instance().getTransportConfig();
-            return new EngineConnection(found.getDockerHost(), found.getSslConfig(), "found by Testcontainers", false);
-        } catch (IllegalStateException e) {
-            throw new EnvironmentUnusableException(
-                    "No container engine answers. Tried: Testcontainers' properties file and the default sockets.",
-                    HOW_TO_START,
-                    e);
-        }
-    }
-
-    /**
-     * Whether Testcontainers' properties file chooses an engine other than the default socket. Testcontainers itself writes the strategy
-     * that worked into this file; the one for the default socket does not count.
-     */
-    private static boolean choosesEngine(Path file) {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        } catch (NoSuchFileException e) {
-            return false;
-        } catch (IOException e) {
-            return true;
-        }
-        String strategy = properties.getProperty("docker.client.strategy", DEFAULT_STRATEGY);
-        return !strategy.equals(DEFAULT_STRATEGY)
-                || properties.stringPropertyNames().stream().anyMatch(name -> name.endsWith("host"));
-    }
-
     static EngineConnection defaultSocket() {
-        return new EngineConnection(URI.create("unix://" + DEFAULT_SOCKET), null, DEFAULT_SOCKET.toString(), true);
+        return new EngineConnection(URI.create("unix://" + DEFAULT_SOCKET), null, DEFAULT_SOCKET.toString());
     }
 
     /** @throws EnvironmentUnusableException if the engine does not answer */
     DockerClient connect() {
-        DockerClient client = client(host, tls);
-        try {
-            client.pingCmd().exec();
-            return client;
-        } catch (RuntimeException e) {
-            // No engine listens there, or this user has no permission to connect.
-            Throwable reason = e instanceof EnvironmentUnusableException && e.getCause() != null ? e.getCause() : e;
+        refusal().ifPresent(reason -> {
             throw new EnvironmentUnusableException(
-                    "No container engine answers at " + this + ": " + reason, remedy(reason), e);
-        }
+                    "No container engine answers at " + this + ": " + reason.getMessage(), remedy(reason), reason);
+        });
+        return client(host, tls);
+    }
+
+    /** @throws EnvironmentUnusableException if an engine listens there, but has stalled */
+    boolean listens() {
+        return refusal().isEmpty();
+    }
+
+    /** Why no engine listens there, or why this user may not connect. Empty if it answers. */
+    private Optional<IOException> refusal() {
+        // An interrupt would close the socket, and a thread that cleans up has one.
+        return Waiting.uninterruptibly(() -> {
+            try {
+                EngineSocket.ping(host, tls, FIRST_ANSWER);
+                return Optional.empty();
+            } catch (SocketTimeoutException e) {
+                throw new EnvironmentUnusableException(
+                        "The engine at " + this + " has not answered within " + FIRST_ANSWER.toSeconds() + " s.",
+                        "Restart Docker, or try again when its host is less busy. If it is on another host, check the network on the way.",
+                        e);
+            } catch (IOException e) {
+                return Optional.of(e);
+            }
+        });
     }
 
     private String remedy(Throwable reason) {
@@ -295,8 +198,8 @@ public final class EngineConnection {
      * A client that does not ask for an API version, so that each engine uses its own: Docker 20.10 supports none above 1.41, and
      * Docker 29 refuses those below 1.44.
      *
-     * <p>It is Testcontainers' copy of docker-java-core. The user's Testcontainers chooses the version of docker-java's API, and only that
-     * copy always fits it. The projects in {@code examples/class-paths} check that the oldest and the newest version have it.
+     * <p>It is Nonet's own copy of docker-java, since the user's Testcontainers chooses the version of the original. Testcontainers' own
+     * client has no time limits, and its older versions ask for an API that Docker 29 refuses.
      */
     static DockerClient client(URI host, @Nullable SSLConfig tls) {
         var config = DefaultDockerClientConfig.createDefaultConfigBuilder()
@@ -307,8 +210,12 @@ public final class EngineConnection {
                 .withDockerTlsVerify(false)
                 .withApiVersion("")
                 .build();
-        // The longest single call is the start of a container on a busy machine: seconds.
-        return DockerClientImpl.getInstance(config, http(host, tls, Duration.ofMinutes(1)));
+        return DockerClientImpl.getInstance(config, http(host, tls, USUAL_SILENCE));
+    }
+
+    /** A plain client of the engine's API. Close it after use. */
+    DockerHttpClient http(Duration silence) {
+        return http(host, tls, silence);
     }
 
     private static DockerHttpClient http(URI host, @Nullable SSLConfig tls, Duration silence) {
@@ -319,7 +226,7 @@ public final class EngineConnection {
                 .responseTimeout(silence)
                 .maxConnections(64)
                 .build();
-        return new EngineHttpClient(http, host, tls);
+        return new EngineHttpClient(http, host, tls, silence);
     }
 
     /**
@@ -350,7 +257,7 @@ public final class EngineConnection {
 
     /** The variables with which the {@code docker} command uses this engine. */
     Map<String, String> dockerVariables() {
-        return knownToDocker ? Map.of() : Map.of("DOCKER_HOST", host.toString());
+        return source.startsWith("Docker context") ? Map.of() : Map.of("DOCKER_HOST", host.toString());
     }
 
     boolean isDefaultSocket() {

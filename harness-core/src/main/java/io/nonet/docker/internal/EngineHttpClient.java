@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
  * is known, further calls fail within a second, so that a clean-up does not wait as long for each of its steps.
  *
  * <p>If the calling thread was interrupted, it passes on the original exception: the engine may be fine.
+ *
+ * @param silence how long an engine that answers pings may send nothing for a call. docker-java has such a limit only for TCP
  */
 record EngineHttpClient(
-        DockerHttpClient http, URI host, @Nullable SSLConfig tls) implements DockerHttpClient {
+        DockerHttpClient http, URI host, @Nullable SSLConfig tls, Duration silence) implements DockerHttpClient {
     /** A busy engine may take long for a call, but answers a ping at once. */
     private static final Duration BEFORE_PING = Duration.ofSeconds(5);
 
@@ -51,14 +53,14 @@ record EngineHttpClient(
                 throw new InterruptedException();
             }
             Thread.ofPlatform().daemon().name("nonet: call the engine").start(call);
-            return await(call);
+            return new WatchedResponse(await(call, request), BEFORE_PING, silent -> requireProgress(request, silent));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;
             }
             RuntimeException failure = (RuntimeException) requireNonNull(e.getCause());
             throw failure.getCause() instanceof IOException noAnswer
-                    ? notAnswered(host, request.method() + " " + request.path(), noAnswer)
+                    ? notAnswered(host, named(request), noAnswer)
                     : failure;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -68,14 +70,28 @@ record EngineHttpClient(
         }
     }
 
-    private Response await(Future<Response> call) throws ExecutionException, InterruptedException {
-        while (true) {
+    private Response await(Future<Response> call, Request request) throws ExecutionException, InterruptedException {
+        // The time that an archive takes on its way to the engine is no silence.
+        boolean isUpload = request.body() != null && request.bodyBytes() == null;
+        for (int waits = 1; ; waits++) {
             try {
                 return call.get(BEFORE_PING.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                requireAnswer(host, tls);
+                requireProgress(request, isUpload ? Duration.ZERO : BEFORE_PING.multipliedBy(waits));
             }
         }
+    }
+
+    private void requireProgress(Request request, Duration silent) {
+        requireAnswer(host, tls);
+        if (silent.compareTo(silence) >= 0) {
+            throw notAnswered(host, named(request), new SocketTimeoutException("nothing for " + silent.toSeconds() + " s"));
+        }
+    }
+
+    /** Without its query, which may have the login of a proxy. */
+    private static String named(Request request) {
+        return request.method() + " " + request.path().replaceFirst("\\?.*", "");
     }
 
     /** Returns once the engine answers, or the thread is interrupted. */
@@ -88,7 +104,7 @@ record EngineHttpClient(
             throw new EnvironmentUnusableException(
                     "The engine at " + host + " has stalled: it has not answered for over " + TO_ANSWER.toSeconds()
                             + " s.",
-                    "Check its host, and the network on the way to it. Once it answers, nonet sweep removes the leftovers of a launch.",
+                    "Check its host, and the network on the way to it. Once it answers, the next launch removes what a test has left.",
                     e);
         } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {
@@ -102,12 +118,12 @@ record EngineHttpClient(
                 ? new EnvironmentUnusableException(
                         "The engine at " + host + " did not answer " + call + " in time (" + noAnswer.getMessage()
                                 + ").",
-                        "Check why it is busy. Once it answers, nonet sweep removes the leftovers of a launch.",
+                        "Check why it is busy. Once it answers, the next launch removes what a test has left.",
                         noAnswer)
                 : new EnvironmentUnusableException(
                         "The engine at " + host + " does not answer " + call + " (" + noAnswer + ").",
-                        "Start it again (systemctl start docker, or dockerd); its log says why it stopped. Then nonet sweep"
-                                + " removes the leftovers of a launch.",
+                        "Start it again (systemctl start docker, or dockerd); its log says why it stopped. The next launch then"
+ + " removes what a test has left.",
                         noAnswer);
     }
 

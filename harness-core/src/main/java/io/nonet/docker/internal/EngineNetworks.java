@@ -2,9 +2,9 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Network;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Subnet;
 import java.io.IOException;

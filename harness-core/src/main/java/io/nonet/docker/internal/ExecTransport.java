@@ -15,7 +15,7 @@ record ExecTransport(Engine engine, String container, String before, Duration pi
     /** Containers often start with a limit of 1024 open files, and each connection needs one. */
     static final String MORE_FILES = "ulimit -n 65536 2>/dev/null || ulimit -n $(ulimit -Hn)";
 
-    /** @throws com.github.dockerjava.api.exception.DockerException if the container is gone, or does not run */
+    /** @throws nonet.internal.com.github.dockerjava.api.exception.DockerException if the container is gone, or does not run */
     @Override
     public Session open(List<String> arguments, Duration limit) throws IOException {
         String exec = engine.docker

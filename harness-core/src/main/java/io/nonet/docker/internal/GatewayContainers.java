@@ -2,13 +2,13 @@ package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Gateways;
@@ -100,12 +100,12 @@ record GatewayContainers(Engine engine, Topology topology) {
         try (CreateContainerCmd create = engine.docker.createContainerCmd(MachineImage.name(topology.versions()))) {
             AttachTransport.prepare(
                     create,
-                    HostConfig.newHostConfig()
+                    Unconfined.forSignals()
                             .withNetworkMode(topology.name())
                             .withCapDrop(Capability.ALL)
                             .withCapAdd(Capability.NET_BIND_SERVICE));
             return create.withName(containerName(name))
-                    .withLabels(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address))
+                    .withLabels(Ryuk.watching(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address)))
                     .withIpv4Address(address)
                     .exec()
                     .getId();
@@ -197,7 +197,7 @@ record GatewayContainers(Engine engine, Topology topology) {
     private EnvironmentUnusableException failed(String name, String why, Exception cause) {
         return new EnvironmentUnusableException(
                 "Cannot expose " + name + ": the container " + containerName(name) + " does not run: " + why,
-                "Check the engine's log; nonet doctor checks all requirements.",
+                "Check the engine's log, and its free disk space.",
                 cause);
     }
 }

@@ -94,9 +94,13 @@ public final class HostImages implements AutoCloseable {
         }
     }
 
-    /** Empty if the engine has no such image for any architecture. */
+    /** Empty if the engine has no such image for any architecture, also not from its {@linkplain ImageMirror mirror}. */
     public Optional<Image> find(ImageName name) {
-        return find(name.exact());
+        return find(name.exact()).or(() -> mirrored(name).flatMap(mirrored -> find(mirrored.exact())));
+    }
+
+    private static Optional<ImageName> mirrored(ImageName name) {
+        return Optional.of(ImageMirror.of(name)).filter(mirrored -> !mirrored.equals(name));
     }
 
     private Optional<Image> find(String name) {
@@ -108,7 +112,7 @@ public final class HostImages implements AutoCloseable {
 
     /** What an image declares; empty if the engine does not have it. */
     public Optional<ImageConfig> config(ImageName name) {
-        return read("/images/" + name.exact() + "/json").map(json -> ImageConfig.of(json.path("Config")));
+        return find(name).flatMap(image -> read("/images/" + image.name() + "/json")).map(json -> ImageConfig.of(json.path("Config")));
     }
 
     private static Image image(String name, JsonNode json) {
@@ -128,15 +132,15 @@ public final class HostImages implements AutoCloseable {
     }
 
     /**
-     * Has the engine pull an image. If the registry refuses a login, it tries the next, and at last none.
+     * Has the engine pull an image, from its {@linkplain ImageMirror mirror} if it has one. If the registry refuses a login, it tries the next, and at last none.
      *
      * @param progress is told each advance in words; may end the pull by an exception
      * @return the engine's error, for the first login if all were refused; empty if it has the image now
      */
-    public Optional<String> pull(ImageName name, List<RegistryLogin> logins, Consumer<String> progress) {
+    public Optional<String> pull(ImageName wanted, List<RegistryLogin> logins, Consumer<String> progress) {
+        ImageName name = ImageMirror.of(wanted);
         Optional<String> first = Optional.empty();
-        for (RegistryLogin login :
-                Stream.concat(logins.stream(), Stream.of(RegistryLogin.NONE)).toList()) {
+        for (RegistryLogin login : loginsToTry(wanted, name, logins)) {
             Optional<String> error = pullWith(name, login, progress);
             if (error.filter(words -> PullError.of(name.toString(), words).mayBeLogin())
                     .isEmpty()) {
@@ -148,8 +152,9 @@ public final class HostImages implements AutoCloseable {
     }
 
     /** Whether the image's registry would give it to the engine, with one of these logins or without any. It pulls nothing. */
-    public boolean canPull(ImageName name, List<RegistryLogin> logins) {
-        return Stream.concat(logins.stream(), Stream.of(RegistryLogin.NONE)).anyMatch(login -> {
+    public boolean canPull(ImageName wanted, List<RegistryLogin> logins) {
+        ImageName name = ImageMirror.of(wanted);
+        return loginsToTry(wanted, name, logins).stream().anyMatch(login -> {
             try (Response response = engine.execute(Request.builder()
                     .method(Request.Method.GET)
                     .path("/distribution/" + name.exact() + "/json")
@@ -158,6 +163,21 @@ public final class HostImages implements AutoCloseable {
                 return response.getStatusCode() == 200;
             }
         });
+    }
+
+    /** A mirror gets the user's logins for itself, and never those for the image's own registry. */
+    private static List<RegistryLogin> loginsToTry(ImageName wanted, ImageName source, List<RegistryLogin> logins) {
+        List<RegistryLogin> fitting = source.registry().equals(wanted.registry())
+                ? logins
+                : new RegistryLogins(source).addUsers(System.getenv()).found();
+        return Stream.concat(fitting.stream(), Stream.of(RegistryLogin.NONE)).toList();
+    }
+
+    /** The error in an event of a pull or a build; empty for any other event. */
+    static Optional<String> errorIn(JsonNode event) {
+        return event.has("errorDetail") || event.has("error")
+                ? Optional.of(event.at("/errorDetail/message").asText(event.path("error").asText()))
+                : Optional.empty();
     }
 
     private Optional<String> pullWith(ImageName name, RegistryLogin login, Consumer<String> progress) {
@@ -175,9 +195,9 @@ public final class HostImages implements AutoCloseable {
             MappingIterator<JsonNode> events = JSON.readerFor(JsonNode.class).readValues(response.getBody());
             while (events.hasNextValue()) {
                 JsonNode event = events.nextValue();
-                if (event.has("errorDetail") || event.has("error")) {
-                    return Optional.of(event.at("/errorDetail/message")
-                            .asText(event.path("error").asText()));
+                Optional<String> error = errorIn(event);
+                if (error.isPresent()) {
+                    return error;
                 }
                 progress.accept(layers.after(event));
             }
@@ -237,7 +257,7 @@ public final class HostImages implements AutoCloseable {
                 Request.builder().method(Request.Method.GET).path(path).build());
     }
 
-    private static String message(Response response) throws IOException {
+    static String message(Response response) throws IOException {
         String body = new String(response.getBody().readAllBytes(), UTF_8).strip();
         return body.startsWith("{") ? JSON.readTree(body).path("message").asText(body) : body;
     }

@@ -1,6 +1,6 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 
 /** A machine that is a container of this host's engine. */
 public interface InContainer {

@@ -1,8 +1,8 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -44,7 +44,7 @@ public final class LoneMachine implements AutoCloseable {
                 + "\nunset NOMAD_ADDR NOMAD_CACERT NOMAD_CLIENT_CERT NOMAD_CLIENT_KEY\n"
                 // A quarter of the time of so short a command would go into collecting garbage.
                 + "export GOGC=800\n";
-        HostConfig host = HostConfig.newHostConfig().withNetworkMode("none").withCapAdd(Capability.SYS_PTRACE);
+        HostConfig host = Unconfined.forSignals().withNetworkMode("none").withCapAdd(Capability.SYS_PTRACE);
         try {
             LoneMachine lone = new LoneMachine(
                     CommandContainer.start(engine, NODE.name(), MachineImage.id(engine.docker, versions), host));
@@ -59,7 +59,7 @@ public final class LoneMachine implements AutoCloseable {
             throw new EnvironmentUnusableException(
                     "The engine cannot start a container: "
                             + String.valueOf(e.getMessage()).strip(),
-                    "Check the engine's log; nonet doctor checks all requirements.",
+                    "Check the engine's log, and its free disk space.",
                     e);
         }
     }

@@ -2,18 +2,18 @@ package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.Frame;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Bind;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.ExposedPort;
+import nonet.internal.com.github.dockerjava.api.model.Frame;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.LogConfig;
+import nonet.internal.com.github.dockerjava.api.model.PortBinding;
+import nonet.internal.com.github.dockerjava.api.model.Ports;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.FileArchive;
@@ -79,7 +79,7 @@ record MachineContainer(
 
     /** @param withheld the capabilities that the engine cannot grant */
     void create(List<String> withheld) {
-        try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.name(topology.versions(node)))) {
+        try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.reference(docker, topology.versions(node)))) {
             volumes()
                     .keySet()
                     .forEach(volume -> docker.createVolumeCmd()
@@ -256,6 +256,6 @@ record MachineContainer(
             return "The machine needs " + Components.capabilities(topology, node)
                     + " with seccomp and AppArmor unconfined; use an engine that can grant them.";
         }
-        return "Check the engine's log; nonet doctor checks all requirements.";
+        return "Check the engine's log, and its free disk space.";
     }
 }

@@ -1,12 +1,16 @@
 package io.nonet.docker.internal;
 
+import java.util.Comparator;
+import io.nonet.image.internal.ImageRecipe;
+import nonet.internal.com.github.dockerjava.api.model.ContainerConfig;
+import nonet.internal.com.github.dockerjava.api.command.InspectImageResponse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Image;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Image;
 import io.nonet.client.internal.InterruptWatch;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Owner;
@@ -41,107 +45,80 @@ import org.apache.tools.tar.TarInputStream;
 import org.testcontainers.utility.PathUtils;
 
 /**
- * The image of the machines' containers. The script {@code images/build} builds it; its tag contains the agents'
- * versions. The recipe, the folder {@code images}, is also in this library's jar, so the library alone can build it.
+ * Finds the images of the machines' containers on an engine, and copies files out of images. Its tag has the agents' versions, and the
+ * {@link ImageMaker} makes it.
  *
  * <p>The agents are in {@code /opt/<agent>/<version>/}. A node's {@code /etc/nonet/machine.env} chooses the versions.
  */
 final class MachineImage {
-    static final String REPOSITORY = "nonet/machine";
+    private static final String REPOSITORY = ImageRecipe.MACHINES;
 
     private static final Pattern NAME = Pattern.compile(REPOSITORY + ":consul-([0-9].*)-nomad-([0-9].*)");
 
-    /** The script's exit code for a wrong command line. */
-    private static final int USAGE = 64;
-
-    /** The start of the line in which the build script says what to do about its failure. */
-    private static final String REMEDY = "  What to do: ";
-
-    /** The file in which {@code missing} of {@code host.sh} leaves a failure that is none of a build. */
-    private static final String LAST_WORDS = "last-words";
-
     private MachineImage() {}
 
-    /** Starts Docker if it does not answer. The script says how where it may not do that. */
-    static void startEngine(Consumer<String> progress) {
-        runWithHostScript("engine \"${DOCKER_HOST:-}\"", List.of(), progress);
-    }
-
-    /** Builds the default image, and those of these options, after it has started Docker. Does neither if they are up to date. */
-    static void startEngineAndBuild(List<String> options, Consumer<String> progress) {
-        runWithHostScript("if lacks_image \"$0/build\" \"$@\"; then exec \"$0/build\" \"$@\"; fi", options, progress);
-    }
-
-    /** @param command gets the folder of the recipe as {@code $0}, and the options as its arguments */
-    private static void runWithHostScript(String command, List<String> options, Consumer<String> progress) {
-        String script = "set -euo pipefail; source \"$0/host.sh\"; last_words=$0/" + LAST_WORDS + "; " + command;
-        runInRecipe(folder -> List.of("bash", "-c", script, folder.toString()), Map.of(), options, progress);
-    }
-
     static String name(Versions versions) {
-        return REPOSITORY + ":consul-" + versions.consul() + "-nomad-" + versions.nomad();
+        return ImageRecipe.machineName(versions);
+    }
+
+    /** What to create a node from: the name of its image, or the id if another version of Nonet has taken that name. */
+    static String reference(DockerClient docker, Versions versions) {
+        return upToDate(docker, ImageRecipe.machine(versions)).orElse(name(versions));
+    }
+
+    /** The name or the id of the image that was built by this recipe; empty if the engine has none. */
+    static Optional<String> upToDate(DockerClient docker, ImageRecipe recipe) {
+        return inspect(docker, recipe.name()).flatMap(named -> isOf(recipe, named) ? Optional.of(recipe.name()) : replaced(docker, recipe));
+    }
+
+    private static boolean isOf(ImageRecipe recipe, InspectImageResponse image) {
+        return Optional.ofNullable(image.getConfig())
+                .map(ContainerConfig::getLabels)
+                .filter(labels -> recipe.checksum().equals(labels.get(ImageMaker.CHECKSUM)))
+                .isPresent();
+    }
+
+    /** Builds with different versions of Nonet may share an engine. Each then finds its machine image, though the other has taken the name. */
+    private static Optional<String> replaced(DockerClient docker, ImageRecipe recipe) {
+        if (!recipe.name().startsWith(REPOSITORY)) {
+            return Optional.empty();
+        }
+        return docker.listImagesCmd()
+                .withLabelFilter(Map.of(ImageMaker.CHECKSUM, recipe.checksum(), ImageMaker.NAME, recipe.name()))
+                .exec().stream()
+                // Somebody's own image on top of it has these labels, too.
+                .filter(image -> Stream.ofNullable(image.getRepoTags())
+                        .flatMap(Arrays::stream)
+                        .allMatch(tag -> tag.startsWith("<none>") || tag.contains(recipe.checksum())))
+                .min(Comparator.comparing(Image::getCreated))
+                .map(Image::getId);
+    }
+
+    static Optional<InspectImageResponse> inspect(DockerClient docker, String image) {
+        try {
+            return Optional.of(docker.inspectImageCmd(image).exec());
+        } catch (NotFoundException e) {
+            return Optional.empty();
+        }
     }
 
     static String id(DockerClient docker, Versions versions) {
-        String name = name(versions);
-        try {
-            return requireNonNull(docker.inspectImageCmd(name).exec().getId());
-        } catch (NotFoundException e) {
+        ImageRecipe recipe = ImageRecipe.machine(versions);
+        InspectImageResponse named = inspect(docker, recipe.name()).orElseThrow(() -> {
             String existing = tags(docker).collect(Collectors.joining(", "));
-            throw new EnvironmentUnusableException(
-                    "The engine has no image " + name + "; images of " + REPOSITORY + " that it has: "
+            return new EnvironmentUnusableException(
+                    "The engine has no image " + recipe.name() + "; images of " + REPOSITORY + " that it has: "
                             + (existing.isEmpty() ? "none" : existing) + ".",
-                    "Run " + buildCommand(versions) + ", or choose the versions of an existing image.",
-                    e);
-        }
+                    howToMake(recipe));
+        });
+        String id = requireNonNull(named.getId());
+        return isOf(recipe, named) ? id : replaced(docker, recipe).orElse(id);
     }
 
-    /** Does nothing for versions of the user's own programs, which {@link #buildWithOwnPrograms} builds. */
-    static void build(Map<String, String> dockerVariables, Versions versions, Consumer<String> progress) {
-        if (!hasOwnProgram(versions)) {
-            runBuildScript(dockerVariables, options(versions), progress);
-        }
-    }
-
-    /** Builds an image with the user's own programs, and returns the versions in its tag. */
-    static Versions buildWithOwnPrograms(
-            Map<String, String> dockerVariables,
-            Path programs,
-            Optional<String> consul,
-            Optional<String> nomad,
-            Consumer<String> progress) {
-        List<String> options =
-                new ArrayList<>(List.of("--binaries", programs.toAbsolutePath().toString()));
-        consul.ifPresent(version -> options.addAll(List.of("--consul", version)));
-        nomad.ifPresent(version -> options.addAll(List.of("--nomad", version)));
-        runBuildScript(dockerVariables, options, progress);
-        options.add("--check");
-        List<String> printed = runBuildScript(dockerVariables, options, line -> {});
-        Matcher name = NAME.matcher(String.join("", printed));
-        if (!name.matches()) {
-            throw new IllegalStateException("images/build names no image but " + printed);
-        }
-        return new Versions(name.group(1), name.group(2));
-    }
-
-    private static List<String> options(Versions versions) {
-        return versions.equals(Versions.DEFAULT)
-                ? List.of()
-                : List.of("--consul", versions.consul(), "--nomad", versions.nomad());
-    }
-
-    private static String buildCommand(Versions versions) {
-        if (hasOwnProgram(versions)) {
-            return "images/build --binaries DIR, with the folder of your own builds";
-        }
-        return versions.equals(Versions.DEFAULT)
-                ? "images/build (minutes, once)"
-                : "images/build " + String.join(" ", options(versions));
-    }
-
-    /** Whether a version is of the user's own program: {@code images/build} then adds {@code own.} and a checksum. */
-    private static boolean hasOwnProgram(Versions versions) {
-        return (versions.consul() + versions.nomad()).contains("own.");
+    static String howToMake(ImageRecipe recipe) {
+        return recipe.canBeBuilt()
+                ? "Launch a cluster with these versions, and without --no-install. That makes the image."
+                : "Make it from your own builds, with nonet up --binaries DIR.";
     }
 
     static List<Versions> versions(DockerClient docker) {
@@ -199,7 +176,7 @@ final class MachineImage {
                 .findFirst()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "None of the engine's machine images has " + agent.title() + " " + version + ".",
-                        "Run " + buildCommand(Versions.DEFAULT.with(agent, version)) + "."));
+                        howToMake(ImageRecipe.machine(Versions.DEFAULT.with(agent, version)))));
         copyFolder(docker, name(source), folder, container, target);
     }
 
@@ -214,121 +191,6 @@ final class MachineImage {
                     "Cannot copy " + folder + " from " + source + ": " + e.getMessage(),
                     "Check the free disk space on the engine's host.",
                     e);
-        }
-    }
-
-    /** Runs the script {@code images/build}, which is part of this library's jar, and returns its output. */
-    static List<String> runBuildScript(
-            Map<String, String> dockerVariables, List<String> options, Consumer<String> progress) {
-        return runInRecipe(
-                folder -> List.of("bash", folder.resolve("build").toString()), dockerVariables, options, progress);
-    }
-
-    private static List<String> runInRecipe(
-            Function<Path, List<String>> command,
-            Map<String, String> dockerVariables,
-            List<String> options,
-            Consumer<String> progress) {
-        try {
-            Path folder = Files.createTempDirectory("nonet-images-" + Owner.mark() + "-");
-            try {
-                unpackRecipe(folder);
-                List<String> words = new ArrayList<>(command.apply(folder));
-                words.addAll(options);
-                return run(words, folder.resolve(LAST_WORDS), dockerVariables, progress);
-            } finally {
-                PathUtils.recursiveDeleteDir(folder);
-            }
-        } catch (IOException e) {
-            throw new EnvironmentUnusableException(
-                    "Cannot build the machine image: " + FileErrors.fileAndReason(e),
-                    "Check that bash is installed, and that the folder for temporary files is writable and has free space.",
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new EnvironmentUnusableException(
-                    "Interrupted while building the machine image.",
-                    "Run the command again; it continues where it stopped.",
-                    e);
-        }
-    }
-
-    private static List<String> run(
-            List<String> command, Path lastWords, Map<String, String> dockerVariables, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command);
-        builder.redirectErrorStream(true);
-        builder.environment().putAll(dockerVariables);
-        // Do not install missing packages on this host, unless the nonet command has set this variable.
-        builder.environment().putIfAbsent("NONET_INSTALL", "no");
-        Process process = builder.start();
-        ShutdownHook hook = new ShutdownHook("stop the build of the machine image", process::destroy);
-        if (!hook.add()) {
-            process.destroy();
-        }
-        List<String> lines = new ArrayList<>();
-        InterruptWatch watch = new InterruptWatch(process.toHandle()::destroy);
-        try (watch;
-                BufferedReader output = process.inputReader(UTF_8)) {
-            for (String line = output.readLine(); line != null; line = output.readLine()) {
-                lines.add(line);
-                if (!line.startsWith(REMEDY)) {
-                    progress.accept(line);
-                }
-            }
-            int exitCode = process.waitFor();
-            if (Files.exists(lastWords)) {
-                String[] words = Files.readString(lastWords).strip().split("\n" + REMEDY, 2);
-                throw new EnvironmentUnusableException(words[0].replaceFirst("^nonet: ", ""), words[1]);
-            }
-            if (exitCode != 0) {
-                throw buildFailed(lines, exitCode);
-            }
-            return lines;
-        } finally {
-            process.destroy();
-            hook.remove();
-        }
-    }
-
-    /** The script's last two lines are the reason for its failure, and what to do. */
-    private static EnvironmentUnusableException buildFailed(List<String> lines, int exitCode) {
-        String last = lines.isEmpty() ? "" : lines.getLast();
-        if (lines.size() > 1 && last.startsWith(REMEDY)) {
-            String reason = lines.get(lines.size() - 2).replaceFirst("^nonet: ", "");
-            return new EnvironmentUnusableException(
-                    "Cannot build the machine image: " + reason + ".", last.substring(REMEDY.length()));
-        }
-        return new EnvironmentUnusableException(
-                "Cannot build the machine image: "
-                        + (last.isEmpty() ? "images/build exited with code " + exitCode : last),
-                exitCode == USAGE ? "Correct the option." : "Run the command again; it continues where it stopped.");
-    }
-
-    private static void unpackRecipe(Path target) throws IOException {
-        URI source = URI.create(String.valueOf(MachineImage.class.getResource("images")));
-        if (!source.getScheme().equals("jar")) {
-            copyFolder(Path.of(source), target);
-            return;
-        }
-        String[] jarAndEntry = source.getRawSchemeSpecificPart().split("!", 2);
-        try (FileSystem jar = FileSystems.newFileSystem(Path.of(URI.create(jarAndEntry[0])))) {
-            copyFolder(jar.getPath(jarAndEntry[1]), target);
-        }
-    }
-
-    private static void copyFolder(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = to.resolve(from.relativize(file).toString());
-                Files.createDirectories(requireNonNull(copy.getParent()));
-                byte[] content = Files.readAllBytes(file);
-                Files.write(copy, content);
-                // A jar does not store which files are executable.
-                boolean script = content.length > 1 && content[0] == '#' && content[1] == '!';
-                Files.setPosixFilePermissions(
-                        copy, PosixFilePermissions.fromString(script ? "rwxr-xr-x" : "rw-r--r--"));
-            }
         }
     }
 }

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerClientException;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Info;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerClientException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Info;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
@@ -37,15 +37,16 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks before a launch that the engine and its host have what a cluster needs. Checks the kernel, capabilities and disk space by
- * reading files if the engine runs as root on this host.
+ * Checks before a launch that the engine and its host have what a cluster needs. It reads the engine's capabilities and disk space from
+ * files if the engine runs as root on this host. The {@link KernelProbe} checks the kernel wherever that runs.
  *
  * @param root the root of this host's file system; tests use another folder
+ * @param cache the user's cache folder
  */
-record Preflight(DockerClient docker, EngineConnection connection, Path root) {
+record Preflight(DockerClient docker, EngineConnection connection, Path root, Path cache) {
     private static final String IMAGE = "image";
-    private static final String KERNEL = "kernel";
-    private static final String CAPABILITIES = "capabilities";
+    static final String KERNEL = "kernel";
+    static final String CAPABILITIES = "capabilities";
     private static final String DISK = "disk";
 
     /** Linux's default of {@code gc_thresh3}. */
@@ -60,17 +61,14 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
 
     private static final String NOT_ON_THIS_HOST = "not checked: the engine does not run directly on this host";
 
-    /** The last line of the script's output. */
-    private static final String DONE = "tried";
-    /** Prints the name of each kernel feature that does not work. */
-    private static final String PROBE = """
-            exec 2>/dev/null
-            echo 'table inet probe { chain c { type nat hook output priority 0; meta l4proto tcp redirect to :1; }; }' |
-                nft -f - || echo nf_tables
-            mount -t tmpfs none /mnt && cd /mnt && mkdir lower upper work all &&
-                mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work none all || echo overlayfs
-            echo %s
-            """.formatted(DONE);
+    /**
+     * Checks all that needs no image, so that an engine is refused before anything is pulled or built.
+     *
+     * @throws EnvironmentUnusableException if a requirement is not met; lists all of them
+     */
+    void checkEngine(Topology topology) {
+        require(topology, ofEngine(topology, info()));
+    }
 
     /**
      * Checks that a cluster of this topology can be launched. {@link DockerProvisioner#reserve} checks its name and its subnet.
@@ -78,7 +76,11 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
      * @throws EnvironmentUnusableException if a requirement is not met; lists all of them
      */
     void check(Topology topology) {
-        List<Requirement> missing = requirements(topology).stream()
+        require(topology, requirements(topology, true));
+    }
+
+    private static void require(Topology topology, List<Requirement> requirements) {
+        List<Requirement> missing = requirements.stream()
                 .filter(requirement -> requirement.state() == Requirement.State.MISSING)
                 .toList();
         if (missing.size() == 1) {
@@ -92,24 +94,56 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                             + missing.stream()
                                     .map(requirement -> "\n  - " + requirement.found() + " " + requirement.remedy())
                                     .collect(Collectors.joining()),
-                    "Fix all of them; nonet doctor checks again without launching anything.");
+                    "Fix all of them, or use another engine.");
         }
     }
 
-    /** Checks all requirements of a cluster of this topology without creating anything. */
-    List<Requirement> requirements(Topology topology) {
+    /**
+     * Checks all requirements of a cluster of this topology, and launches none.
+     *
+     * @param trustsCache whether a kernel that has passed before need not be tried again
+     */
+    List<Requirement> requirements(Topology topology, boolean trustsCache) {
         Info engine = info();
+        Map<String, Requirement> all = new LinkedHashMap<>();
+        Requirement image = image(topology);
+        all.put(IMAGE, image);
+        ofEngine(topology, engine).forEach(requirement -> all.put(requirement.subject(), requirement));
+        if (all.values().stream().anyMatch(requirement -> requirement.state() == Requirement.State.MISSING)) {
+            all.put(KERNEL, Requirement.unknown(KERNEL, "not checked: that takes the image, and an engine that can run it"));
+        } else {
+            new KernelProbe(docker, engine, image.found(), cache)
+                    .check(topology, trustsCache)
+                    .forEach(tried -> all.merge(tried.subject(), tried, Preflight::moreTelling));
+        }
+        return List.copyOf(all.values());
+    }
+
+    private static Requirement moreTelling(Requirement read, Requirement tried) {
+        return read.state() == tried.state() ? read : tried;
+    }
+
+    private List<Requirement> ofEngine(Topology topology, Info engine) {
+        requireLinux(engine.getOsType());
         boolean hasClients = !topology.nomadClients().isEmpty();
-        boolean needsOverlay = !topology.nomadClients(Driver.DOCKER).isEmpty();
-        Stream<Requirement> ofEngine =
-                Stream.of(image(topology), engineType(engine, hasClients), controlGroups(engine, hasClients));
+        Requirement type = engineType(engine, hasClients);
+        if (type.state() == Requirement.State.MISSING) {
+            // Whatever else such an engine lacks, the remedy is another one.
+            return List.of(type);
+        }
         Stream<Requirement> ofHost = engineProcess()
-                .map(process ->
-                        Stream.of(kernel(engine, needsOverlay), capabilities(topology, process), diskSpace(engine)))
-                .orElseGet(() -> Stream.of(KERNEL, CAPABILITIES, DISK)
-                        .map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
-        return Stream.concat(Stream.concat(ofEngine, ofHost), neighbours(topology).stream())
+                .map(process -> Stream.of(capabilities(topology, process), diskSpace(engine)))
+                .orElseGet(() -> Stream.of(CAPABILITIES, DISK).map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
+        return Stream.of(Stream.of(type, controlGroups(engine, hasClients)), ofHost, neighbours(topology).stream())
+                .flatMap(part -> part)
                 .toList();
+    }
+
+    /** @param system that of the engine's containers */
+    static void requireLinux(@Nullable String system) {
+        if ("windows".equals(system)) {
+            throw new EnvironmentUnusableException("The engine runs Windows containers.", "Switch it to Linux containers.");
+        }
     }
 
     /** All containers share the kernel's ARP table, in which each node has each other one. Empty if the cluster fits. */
@@ -178,16 +212,13 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                 .filter(nomad -> Release.of(Agent.NOMAD, nomad).losesDevicesOnCgroup2())
                 .toList();
         // Most clusters are not affected, so this rarely calls the engine.
-        return !affected.isEmpty() && "2".equals(cgroupVersion(info()))
+        return !affected.isEmpty() && "2".equals(info().getCGroupVersion())
                 ? List.of("On hosts with cgroup v2, as here, Nomad " + String.join(" and ", affected) + " "
                         + VersionFacts.LOSES_DEVICES.behaviour() + "; fixed in 1.4.11, 1.5.7 and 1.6.0.")
                 : List.of();
     }
 
-    /** The docker-java of Testcontainers 1.19 has no method for it. */
-    private static @Nullable String cgroupVersion(Info engine) {
-        return (String) engine.getRawValues().get("CgroupVersion");
-    }
+    
 
     private Info info() {
         try {
@@ -217,15 +248,14 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         if (engine.getRawValues().containsKey("BuildahVersion")) {
             return Requirement.missing(
                     subject,
-                    "The engine is Podman " + engine.getServerVersion() + ", with which Nonet was never tested.",
-                    "Install Docker, and choose it with DOCKER_HOST or docker context use.");
+                    "The engine is Podman " + engine.getServerVersion() + ", and Nonet needs Docker.",
+                    "Install Docker, and name its socket in DOCKER_HOST.");
         }
         if (options.contains("name=rootless") && hasClients) {
             return Requirement.missing(
                     subject,
                     "The engine is rootless Docker, and Nomad clients do not run in a user namespace.",
-                    "Use a Docker engine that runs as root (docker context use default), or set nomad-clients: 0 in the"
-                            + " topology.");
+                    "Use a Docker engine that runs as root: DOCKER_HOST=unix:///var/run/docker.sock.");
         }
         if (options.contains("name=rootless")) {
             return Requirement.unknown(
@@ -266,7 +296,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     /** Checks the cgroup controllers, with which Nomad and Docker limit their tasks. The engine reports which ones the kernel has. */
     private static Requirement controlGroups(Info engine, boolean hasClients) {
         String subject = "cgroups";
-        String version = cgroupVersion(engine);
+        String version = engine.getCGroupVersion();
         if (version == null) {
             return Requirement.missing(
                     subject,
@@ -295,45 +325,6 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                                 ? "Boot that host with cgroup_enable=memory, or use another."
                                 : "Use a host that makes them available to the engine"
                                         + " (/sys/fs/cgroup/cgroup.controllers).");
-    }
-
-    private Requirement kernel(Info engine, boolean needsOverlay) {
-        String release = requireNonNullElse(engine.getKernelVersion(), "");
-        Optional<Set<String>> configuration = kernelConfiguration(release);
-        if (configuration.isEmpty()) {
-            return Requirement.unknown(
-                    KERNEL, "not checked: the kernel's build configuration is not readable on this host");
-        }
-        List<String> missing =
-                new ArrayList<>(List.of("CONFIG_NF_TABLES", "CONFIG_NF_TABLES_INET", "CONFIG_NFT_REDIR"));
-        if (needsOverlay) {
-            missing.add("CONFIG_OVERLAY_FS");
-        }
-        missing.removeIf(option -> configuration.get().contains(option + "=y")
-                || configuration.get().contains(option + "=m"));
-        return missing.isEmpty()
-                ? Requirement.met(KERNEL, release + " with " + (needsOverlay ? "nf_tables and overlayfs" : "nf_tables"))
-                : Requirement.missing(
-                        KERNEL,
-                        "The kernel " + release + " was built without " + String.join(", ", missing)
-                                + ": nodes need nf_tables, and overlayfs for Nomad's docker driver.",
-                        "Use a host whose kernel has both, such as Debian, Ubuntu or Fedora.");
-    }
-
-    /** The lines of the kernel's build configuration; empty if it is not readable. */
-    private Optional<Set<String>> kernelConfiguration(String release) {
-        for (String file : List.of("proc/config.gz", "boot/config-" + release, "lib/modules/" + release + "/config")) {
-            if (Files.isReadable(root.resolve(file))) {
-                try (InputStream raw = Files.newInputStream(root.resolve(file));
-                        InputStream text = file.endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
-                    return Optional.of(
-                            new String(text.readAllBytes(), UTF_8).lines().collect(Collectors.toSet()));
-                } catch (IOException e) {
-                    return Optional.empty();
-                }
-            }
-        }
-        return Optional.empty();
     }
 
     /** @param process the engine's folder in {@code /proc}; its bounding set has the capabilities that it can grant to containers */
@@ -401,52 +392,5 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         } catch (IOException e) {
             return Long.MAX_VALUE;
         }
-    }
-
-    /** Like {@link #requirements}, but checks the kernel in a temporary container if this process cannot, and an image exists. */
-    List<Requirement> requirementsWithProbe(Topology topology) {
-        Map<String, Requirement> all = new LinkedHashMap<>();
-        requirements(topology).forEach(requirement -> all.put(requirement.subject(), requirement));
-        Requirement image = requireNonNull(all.get(IMAGE));
-        if (image.state() == Requirement.State.MET
-                && requireNonNull(all.get(KERNEL)).state() == Requirement.State.UNKNOWN) {
-            probe(image.found()).forEach(checked -> all.put(checked.subject(), checked));
-        }
-        return List.copyOf(all.values());
-    }
-
-    /** Checks in a temporary container whether the kernel and the engine support what machines need. */
-    private List<Requirement> probe(String image) {
-        List<String> printed;
-        Topology usual = Topology.nineNodes();
-        NodeSpec client = usual.nomadClients().get(0);
-        HostConfig host = MachineContainer.rights(usual, client).withNetworkMode("none");
-        try (TemporaryContainer container = TemporaryContainer.create(
-                docker,
-                image,
-                settings -> settings.withEntrypoint("sh", "-c", PROBE).withHostConfig(host))) {
-            container.run(30);
-            printed = ContainerOutput.log(docker, container.id()).lines().toList();
-        } catch (DockerException | DockerClientException e) {
-            return List.of(Requirement.missing(
-                    CAPABILITIES,
-                    "The engine cannot start a container with the capabilities that nodes need, "
-                            + Components.capabilities(usual, client) + ": "
-                            + String.valueOf(e.getMessage()).strip(),
-                    "Use an engine that can grant them; its log has the details."));
-        }
-        if (!printed.contains(DONE)) {
-            return List.of(Requirement.unknown(KERNEL, "the test in a container printed: " + printed));
-        }
-        var missing = printed.stream().filter(line -> !line.equals(DONE)).toList();
-        return List.of(
-                missing.isEmpty()
-                        ? Requirement.met(KERNEL, "nf_tables and overlayfs work in a container")
-                        : Requirement.missing(
-                                KERNEL,
-                                "In a container on the engine's host, " + String.join(" and ", missing)
-                                        + " do not work; nodes need nf_tables, and overlayfs for Nomad's docker driver.",
-                                "Use a host whose kernel has both, such as Debian, Ubuntu or Fedora."),
-                Requirement.met(CAPABILITIES, "granted to a container"));
     }
 }

@@ -44,10 +44,7 @@ public final class RegistryLogins {
         if (!inline.isBlank()) {
             parse(inline, "DOCKER_AUTH_CONFIG is no JSON").ifPresent(this::add);
         }
-        String folder = environment.getOrDefault("DOCKER_CONFIG", "");
-        Path file = folder.isEmpty()
-                ? Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".docker", "config.json")
-                : Path.of(folder, "config.json");
+        Path file = DockerSettings.of(environment).configurationFile();
         if (Files.exists(file)) {
             try {
                 parse(Files.readString(file), file + " is no JSON").ifPresent(this::add);

@@ -1,13 +1,13 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.LogConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.stream.internal.Streams;
 import java.io.IOException;
@@ -157,7 +157,7 @@ final class RelayContainer {
                     .withEntrypoint("perl", "-e", WHILE_USED)
                     .withCmd()
                     .withStopSignal("SIGKILL")
-                    .withHostConfig(HostConfig.newHostConfig()
+                    .withHostConfig(Unconfined.forSignals()
                             .withNetworkMode(cluster)
                             .withCapDrop(Capability.ALL)
                             .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE)))

@@ -1,13 +1,18 @@
 package io.nonet.docker.internal;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
+import org.awaitility.core.ConditionTimeoutException;
+import java.time.Duration;
+import io.nonet.cluster.internal.Waiting;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
 import io.nonet.cluster.EnvironmentUnusableException;
 
 /** Removes Docker containers and other resources, and tolerates that another process removes them at the same time. */
 public final class Removal {
+    private static final Duration ENDPOINTS = Duration.ofSeconds(3);
+
     private Removal() {}
 
     /** Kills and removes a container with its volumes; safe to repeat, and on an interrupted thread. */
@@ -23,6 +28,20 @@ public final class Removal {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Before Docker 29.10.1, a network may have "active endpoints" for a moment after its last container is gone. */
+    static void ofNetwork(DockerClient docker, String network) {
+        Runnable removal = () -> ifPresent(() -> docker.removeNetworkCmd(network).exec());
+        try {
+            Waiting.uninterruptibly(() -> Waiting.await("the removal of a network")
+                    .atMost(ENDPOINTS)
+                    .ignoreExceptionsMatching(refusal -> String.valueOf(refusal.getMessage()).contains("active endpoints"))
+                    .untilAsserted(removal::run));
+        } catch (ConditionTimeoutException e) {
+            // Throws the engine's answer.
+            removal.run();
         }
     }
 

@@ -1,17 +1,19 @@
 package io.nonet.docker.internal;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Info;
-import com.github.dockerjava.api.model.Volume;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Bind;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Info;
+import nonet.internal.com.github.dockerjava.api.model.Volume;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Waiting;
@@ -37,15 +39,15 @@ import org.testcontainers.utility.TestcontainersConfiguration;
 /**
  * Testcontainers' helper Ryuk, which removes the clusters of test runs that were killed.
  *
- * <p>Testcontainers cannot start it for Nonet: it does not follow Docker contexts, so it would find no engine, or watch another one. Its
- * settings for Ryuk and for the names of images apply. Ryuk publishes no port: a container that shares its network connects to it.
+ * <p>Testcontainers' own start of it publishes a port, and needs a way from this process to that port. So Nonet starts one itself, by
+ * Testcontainers' settings for Ryuk and for the names of images. A container that shares its network connects to it.
  */
 final class Ryuk {
     private static final String DISABLED = "TESTCONTAINERS_RYUK_DISABLED";
     private static final String SOCKET_OVERRIDE = "TESTCONTAINERS_DOCKER_SOCKET_OVERRIDE";
     private static final String USUAL_SOCKET = "/var/run/docker.sock";
     /** The image, as in {@code RyukContainer} of Testcontainers 2.0.5. */
-    private static final DockerImageName IMAGE = DockerImageName.parse("testcontainers/ryuk:0.14.0");
+    private static final ImageName IMAGE = ImageName.parse("testcontainers/ryuk:0.14.0").orElseThrow();
 
     private static final int PORT = 8080;
     /** The time limit for pulling the image of about 10 MB, and again for Ryuk's start, which takes a second. */
@@ -65,6 +67,13 @@ final class Ryuk {
         return labels;
     }
 
+    /** Adds Ryuk's labels to those of a container that is only of use while this process runs. Without Ryuk they do nothing. */
+    static Map<String, String> watching(Map<String, String> own) {
+        Map<String, String> all = labels();
+        all.putAll(own);
+        return all;
+    }
+
     /**
      * Starts Ryuk once in this process, unless Testcontainers' variable turns it off.
      *
@@ -80,12 +89,7 @@ final class Ryuk {
     private static void run(Engine engine, String machineImage) {
         DockerClient docker = engine.docker;
         String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
-        String image = ImageNameSubstitutor.instance().apply(IMAGE).asCanonicalNameString();
-        try {
-            docker.inspectImageCmd(image).exec();
-        } catch (NotFoundException e) {
-            pull(engine.connection, image);
-        }
+        String image = pull(engine);
         try (CreateContainerCmd create = docker.createContainerCmd(image)) {
             Info info = docker.infoCmd().exec();
             boolean isSameHost = System.getProperty("os.version", "").equals(info.getKernelVersion())
@@ -112,7 +116,7 @@ final class Ryuk {
     /** Keeps a connection to Ryuk open until this process ends. */
     private static void hold(Engine engine, String machineImage, String ryuk) throws IOException {
         HostConfig beside =
-                HostConfig.newHostConfig().withNetworkMode("container:" + ryuk).withUsernsMode("host");
+                Unconfined.forSignals().withNetworkMode("container:" + ryuk).withUsernsMode("host");
         ContainerLink link = CommandContainer.start(engine, "the connection to Ryuk", machineImage, beside)
                 .link();
         RemoteSockets sockets = new RemoteSockets(_ -> link.current());
@@ -140,27 +144,19 @@ final class Ryuk {
         }
     }
 
-    /** Pulls with the {@code docker} command, which knows the user's logins. Testcontainers would look for an engine to find them. */
-    private static void pull(EngineConnection engine, String image) {
-        ProcessBuilder command = new ProcessBuilder("docker", "pull", "--quiet", image).redirectErrorStream(true);
-        command.environment().putAll(engine.dockerVariables());
-        try {
-            Process process = command.start();
-            try {
-                if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                    throw new IOException("no answer within " + LIMIT.toSeconds() + " s");
-                }
-                if (process.exitValue() != 0) {
-                    throw new IOException(new String(process.getInputStream().readAllBytes(), UTF_8).strip());
-                }
-            } finally {
-                process.destroyForcibly();
-            }
-        } catch (IOException e) {
-            throw notStarted("cannot pull " + image + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw notStarted("interrupted", e);
+    /** Returns the name under which the engine has its image. */
+    private static String pull(Engine engine) {
+        try (HostImages images = new HostImages(engine.connection.http(LIMIT), Optional.empty())) {
+            return images.find(ImageMirror.of(IMAGE))
+                    .or(() -> {
+                        images.pull(IMAGE, new RegistryLogins(IMAGE).addUsers(System.getenv()).found(), _ -> {})
+                                .ifPresent(error -> {
+                                    throw notStarted("cannot pull " + ImageMirror.of(IMAGE) + ": " + error, null);
+                                });
+                        return images.find(ImageMirror.of(IMAGE));
+                    })
+                    .orElseThrow()
+                    .name();
         }
     }
 
@@ -195,13 +191,13 @@ final class Ryuk {
         }
     }
 
-    private static EnvironmentUnusableException notStarted(String reason, Exception cause) {
+    private static EnvironmentUnusableException notStarted(String reason, @Nullable Exception cause) {
         return new EnvironmentUnusableException(
                 "Cannot start Testcontainers' Ryuk, which removes the containers of killed test runs: " + reason,
                 "Make the image " + IMAGE + " available to the engine, or turn Ryuk off with the system property"
                         + " nonet.ryuk=false or the variable " + DISABLED
                         + "=true. Without Ryuk, clusters are still removed when a run ends or is interrupted; after a"
-                        + " killed run, nonet sweep removes them.",
+                        + " killed run, the next launch removes them.",
                 cause);
     }
 }

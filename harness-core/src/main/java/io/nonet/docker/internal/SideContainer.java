@@ -2,12 +2,12 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -73,7 +73,7 @@ public final class SideContainer implements AutoCloseable {
     public static SideContainer start(
             Cluster cluster, String name, List<MachineFile> files, List<String> command, int... ports) {
         String image = MachineImage.name(cluster.topology().versions());
-        return start(cluster, name, image, files, command, HostConfig.newHostConfig(), ports);
+        return start(cluster, name, image, files, command, Unconfined.forSignals(), ports);
     }
 
     private static SideContainer start(
@@ -127,7 +127,7 @@ public final class SideContainer implements AutoCloseable {
                 "table inet nonet { chain out { type filter hook output priority 0; ct direction reply accept; ip daddr { 127.0.0.1, "
                         + nodes + " } accept; reject; }; }"));
         confined.addAll(command);
-        var host = HostConfig.newHostConfig().withCapAdd(com.github.dockerjava.api.model.Capability.NET_ADMIN);
+        var host = Unconfined.forSignals().withCapAdd(nonet.internal.com.github.dockerjava.api.model.Capability.NET_ADMIN);
         return start(
                 cluster, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
     }
@@ -152,7 +152,7 @@ public final class SideContainer implements AutoCloseable {
         try (CreateContainerCmd create = docker.createContainerCmd(image)) {
             removeLeftover(docker, cluster, fullName);
             // The stop signal of the machine image is for a machine's init process.
-            create.withName(fullName).withStopSignal("SIGTERM").withLabels(Map.of(Labels.CLUSTER, cluster));
+            create.withName(fullName).withStopSignal("SIGTERM").withLabels(Ryuk.watching(Map.of(Labels.CLUSTER, cluster)));
             settings.accept(create);
             return new SideContainer(docker, fullName, create.exec().getId());
         } catch (DockerException e) {

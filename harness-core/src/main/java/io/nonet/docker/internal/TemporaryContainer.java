@@ -2,10 +2,10 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.command.WaitContainerResultCallback;
-import com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.command.WaitContainerResultCallback;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ShutdownHook;
 import java.util.Map;
@@ -40,9 +40,12 @@ public final class TemporaryContainer implements AutoCloseable {
             }
             try (CreateContainerCmd create = docker.createContainerCmd(image)) {
                 create.withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"));
-                create.withLabels(Map.of(PROCESS, Owner.mark()));
+                create.withLabels(Ryuk.watching(Map.of(PROCESS, Owner.mark())));
                 settings.accept(create);
                 container.id = create.exec().getId();
+            } catch (RuntimeException e) {
+                container.close();
+                throw e;
             }
         }
         return container;
@@ -55,7 +58,7 @@ public final class TemporaryContainer implements AutoCloseable {
     /**
      * Starts it and returns the exit code of its command.
      *
-     * @throws com.github.dockerjava.api.exception.DockerClientException if it does not end in time
+     * @throws nonet.internal.com.github.dockerjava.api.exception.DockerClientException if it does not end in time
      */
     public int run(int limitSeconds) {
         docker.startContainerCmd(id()).exec();

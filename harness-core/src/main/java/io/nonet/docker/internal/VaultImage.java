@@ -1,9 +1,12 @@
 package io.nonet.docker.internal;
 
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Program;
+import nonet.internal.com.github.dockerjava.api.command.InspectImageResponse;
 import static java.util.Objects.requireNonNull;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.internal.VaultServer;
 import java.nio.file.Path;
@@ -11,34 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The image that has only Vault's program. The script {@code images/build} builds it once a cluster needs it. */
+/** The image that has only Vault's program. */
 record VaultImage(String version) {
-    private static final String PREFIX = "nonet/vault:";
+    private static final String PREFIX = ImageRecipe.VAULTS + ":";
 
-    /** Builds it with the user's own program. */
-    static VaultImage of(Path program, Map<String, String> dockerVariables, Consumer<String> progress) {
-        String path = program.toAbsolutePath().toString();
-        MachineImage.runBuildScript(dockerVariables, List.of("--vault", path), progress);
-        List<String> name =
-                MachineImage.runBuildScript(dockerVariables, List.of("--vault", path, "--check"), line -> {});
-        return new VaultImage(String.join("", name).replace(PREFIX, ""));
-    }
-
-    void build(Map<String, String> dockerVariables, Consumer<String> progress) {
-        MachineImage.runBuildScript(dockerVariables, List.of("--vault", version), progress);
+    ImageRecipe recipe() {
+        return ImageRecipe.vault(new Program("vault", version));
     }
 
     /** @throws EnvironmentUnusableException if the engine does not have it */
     String id(DockerClient docker) {
-        try {
-            return requireNonNull(
-                    docker.inspectImageCmd(PREFIX + version).exec().getId());
-        } catch (NotFoundException e) {
-            throw new EnvironmentUnusableException(
-                    "The engine has no image " + PREFIX + version + ".",
-                    "Run images/build --vault " + version + ".",
-                    e);
-        }
+        return MachineImage.inspect(docker, PREFIX + version)
+                .map(InspectImageResponse::getId)
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        "The engine has no image " + PREFIX + version + ".", MachineImage.howToMake(recipe())));
     }
 
     void copyInto(DockerClient docker, String container) {

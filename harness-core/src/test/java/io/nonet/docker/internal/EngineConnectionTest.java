@@ -1,10 +1,11 @@
 package io.nonet.docker.internal;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Waiting;
@@ -60,7 +61,7 @@ class EngineConnectionTest {
 
     @Test
     void dockerContextOverridesTheCurrentContext() {
-        assertThat(EngineConnection.ofDockerCommand(Map.of("DOCKER_CONTEXT", "default"), home))
+        assertThat(ofDockerCommand(Map.of("DOCKER_CONTEXT", "default"), home))
                 .isEmpty();
     }
 
@@ -78,10 +79,10 @@ class EngineConnectionTest {
 
     @Test
     void readsTheFolderInDockerConfig() {
-        assertThat(EngineConnection.ofDockerCommand(
+        assertThat(ofDockerCommand(
                         Map.of("DOCKER_CONFIG", home.resolve(".docker").toString()), Path.of("/nowhere")))
                 .isPresent();
-        assertThat(EngineConnection.ofDockerCommand(Map.of(), Path.of("/nowhere")))
+        assertThat(ofDockerCommand(Map.of(), Path.of("/nowhere")))
                 .isEmpty();
     }
 
@@ -111,7 +112,7 @@ class EngineConnectionTest {
     void namesTheFileThatCannotBeRead() throws IOException {
         write("config.json", "{");
 
-        refuses(Map.of(), "config.json, which names the container engine");
+        refuses(Map.of(), "config.json");
     }
 
     @Test
@@ -176,7 +177,7 @@ class EngineConnectionTest {
             assertThatExceptionOfType(EnvironmentUnusableException.class)
                     .isThrownBy(() -> docker.startContainerCmd("x").exec())
                     .withMessageContaining("The engine at " + host + " does not answer POST /containers/x/start")
-                    .withMessageContaining("nonet sweep")
+                    .withMessageContaining("next launch")
                     .withCauseInstanceOf(IOException.class);
         }
     }
@@ -197,7 +198,7 @@ class EngineConnectionTest {
             @Override
             public void close() {}
         };
-        try (EngineHttpClient http = new EngineHttpClient(interrupted, URI.create("unix:///engine"), null)) {
+        try (EngineHttpClient http = new EngineHttpClient(interrupted, URI.create("unix:///engine"), null, Duration.ofMinutes(1))) {
             assertThatThrownBy(() -> http.execute(DockerHttpClient.Request.builder()
                             .method(DockerHttpClient.Request.Method.GET)
                             .path("/_ping")
@@ -208,15 +209,21 @@ class EngineConnectionTest {
         }
     }
 
+    private static Optional<EngineConnection> ofDockerCommand(Map<String, String> variables, Path home) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put("HOME", home.toString());
+        return DockerSettings.of(environment).engine();
+    }
+
     private EngineConnection find(Map<String, String> environment) {
-        Optional<EngineConnection> found = EngineConnection.ofDockerCommand(environment, home);
+        Optional<EngineConnection> found = ofDockerCommand(environment, home);
         assertThat(found).isPresent();
         return found.get();
     }
 
     private void refuses(Map<String, String> environment, String message) {
         assertThatExceptionOfType(EnvironmentUnusableException.class)
-                .isThrownBy(() -> EngineConnection.ofDockerCommand(environment, home))
+                .isThrownBy(() -> ofDockerCommand(environment, home))
                 .withMessageContaining(message);
     }
 

@@ -1,5 +1,7 @@
 package io.nonet.docker.internal;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -40,12 +42,7 @@ class PreflightTest {
         write("var/run/docker.pid", "42");
         write("proc/42/comm", "dockerd\n");
         write("proc/42/status", "Name:\tdockerd\nCapBnd:\t000001ffffffffff\n");
-        write("boot/config-6.12.1", """
-                CONFIG_NF_TABLES=m
-                CONFIG_NF_TABLES_INET=y
-                CONFIG_NFT_REDIR=m
-                CONFIG_OVERLAY_FS=m
-                """);
+        probeEndsWith(0, "");
     }
 
     @Test
@@ -84,25 +81,54 @@ class PreflightTest {
     }
 
     @Test
-    void callsTheEngineOnlyForItsInfoAndItsImages() {
+    void triesAKernelOnlyOnceUntilItChanges() {
+        answers(INFO);
+        preflight().check(NINE);
+        List<String> ofOneProbe = engine.changes();
+
+        preflight().check(NINE);
+        assertThat(engine.changes()).isNotEmpty().isEqualTo(ofOneProbe);
+
+        answers(INFO.replace("6.12.1", "6.13.0"));
+        preflight().check(NINE);
+        assertThat(engine.changes()).hasSize(2 * ofOneProbe.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, modprobe -a nf_tables", "11, modprobe overlay", "255, docker image rm"})
+    void refusesALaunchOnARemoteKernelThatFailsAndTriesItAgainNextTime(int exitCode, String remedy) {
+        answers(INFO);
+        connection = EngineConnection.parse("tcp://192.0.2.1:2375", null, "DOCKER_HOST");
+        probeEndsWith(exitCode, "Could not process rule");
+
+        assertThatExceptionOfType(EnvironmentUnusableException.class)
+                .isThrownBy(() -> preflight().check(NINE))
+                .withMessageContainingAll("Could not process rule", remedy);
+
+        probeEndsWith(0, "");
+        assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theProbeHasEachKindOfRuleThatNodesAndFaultsUse() {
         answers(INFO);
 
         preflight().check(NINE);
 
-        assertThat(engine.calls()).hasSize(2).contains("GET /info").anyMatch(call -> call.startsWith(IMAGE));
+        assertThat(engine.bodies().getFirst()).contains("redirect to", "ct direction", "reject with tcp reset", "dnat to", "numgen random", "flags dynamic");
     }
 
     @Test
     void listsAllMissingRequirements() throws IOException {
         answers(INFO.replace("\"CPUSet\": true", "\"CPUSet\": false"));
         write("proc/42/status", "CapBnd:\t00000000a80425fb\n");
-        write("boot/config-6.12.1", "# CONFIG_NF_TABLES is not set\nCONFIG_OVERLAY_FS=y\n");
+        
 
         assertThatExceptionOfType(EnvironmentUnusableException.class)
                 .isThrownBy(() -> preflight().check(NINE))
-                .withMessageContaining("3 problems:")
+                .withMessageContaining("2 problems:")
                 .withMessageContaining("lacks the cgroup controllers cpuset")
-                .withMessageContaining("without CONFIG_NF_TABLES")
+                
                 .withMessageContaining("cannot grant nodes NET_ADMIN, SYS_PTRACE, SYS_ADMIN");
     }
 
@@ -162,14 +188,13 @@ class PreflightTest {
                 EngineConnection.parse("unix:///home/me/.colima/default/docker.sock", null, "Docker context colima");
 
         assertThat(states(NINE))
-                .containsEntry("kernel", State.UNKNOWN)
-                .containsEntry("capabilities", State.UNKNOWN)
+                .containsEntry("kernel", State.MET).containsEntry("capabilities", State.MET)
                 .containsEntry("disk", State.UNKNOWN);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
     }
 
     @Test
-    void checksTheKernelInAContainerIfItsFilesAreOutOfReach() {
+    void refusesAnEngineThatCannotStartTheProbe() {
         answers(INFO);
         connection =
                 EngineConnection.parse("unix:///home/me/.colima/default/docker.sock", null, "Docker context colima");
@@ -177,7 +202,7 @@ class PreflightTest {
                 .answers("POST /containers/trial/start", 500, "{\"message\": \"unable to apply caps\"}")
                 .answers("DELETE /containers/trial", 204, "");
 
-        List<Requirement> all = preflight().requirementsWithProbe(NINE);
+        List<Requirement> all = preflight().requirements(NINE, false);
 
         assertThat(all)
                 .filteredOn(requirement -> requirement.state() == State.MISSING)
@@ -214,20 +239,29 @@ class PreflightTest {
     }
 
     private void answers(String info) {
-        engine.answers("GET /info", 200, info).answers(IMAGE, 200, "{\"Id\": \"sha256:1\"}");
+        engine.answers("GET /info", 200, info).answers(IMAGE, 200, "{\"Id\": \"sha256:1\"}").answers("GET /images/json", 200, "[]");
+    }
+
+    private void probeEndsWith(int exitCode, String output) {
+        String frame = "\2\0\0\0\0\0\0" + (char) output.length() + output;
+        engine.answers("POST /containers/create", 201, "{\"Id\": \"trial\"}")
+                .answers("POST /containers/trial/start", 204, "")
+                .answers("POST /containers/trial/wait", 200, "{\"StatusCode\": " + exitCode + "}")
+                .answers("GET /containers/trial/logs", 200, frame)
+                .answers("DELETE /containers/trial", 204, "");
     }
 
     private Preflight preflight() {
-        return new Preflight(engine.client(), connection, root);
+        return new Preflight(engine.client(), connection, root, root.resolve("cache"));
     }
 
     private Map<String, State> states(Topology topology) {
-        return preflight().requirements(topology).stream()
+        return preflight().requirements(topology, false).stream()
                 .collect(Collectors.toMap(Requirement::subject, Requirement::state));
     }
 
     private String found(String subject) {
-        List<Requirement> all = preflight().requirements(NINE);
+        List<Requirement> all = preflight().requirements(NINE, false);
         return all.stream()
                 .filter(requirement -> requirement.subject().equals(subject))
                 .map(Requirement::found)

@@ -1,8 +1,9 @@
 package io.nonet.docker.internal;
 
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -10,13 +11,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
+import nonet.internal.com.github.dockerjava.core.DefaultDockerClientConfig;
+import nonet.internal.com.github.dockerjava.core.DockerClientImpl;
 
 /** A fake engine that returns prepared answers and records all calls in order. */
 final class TestingEngine implements DockerHttpClient {
     private final Map<String, Reply> replies = new LinkedHashMap<>();
     private final List<String> calls = new ArrayList<>();
+
+    private final List<String> bodies = new ArrayList<>();
 
     private record Reply(int status, String body) {}
 
@@ -45,11 +48,17 @@ final class TestingEngine implements DockerHttpClient {
         return calls.stream().filter(call -> !call.startsWith("GET ")).toList();
     }
 
+    /** What the calls so far have sent, as JSON. */
+    synchronized List<String> bodies() {
+        return List.copyOf(bodies);
+    }
+
     @Override
     public Response execute(Request request) {
         String call = request.method() + " " + request.path().split("\\?", 2)[0];
         synchronized (this) {
             calls.add(call);
+            Optional.ofNullable(request.bodyBytes()).ifPresent(body -> bodies.add(new String(body, UTF_8)));
         }
         Reply reply = replies.entrySet().stream()
                 .filter(known -> call.startsWith(known.getKey()))

@@ -93,6 +93,7 @@ public final class Pipeline implements AutoCloseable {
         CommandReport runs = beginReport();
         JobResults results = new JobResults(list, false);
         List<ReadJob> jobs = readAll(results);
+        jobs.stream().findFirst().ifPresent(this::checkEngine);
         Map<String, FittedJob> fitted = new ConcurrentHashMap<>();
         withParsers(jobs, results, (job, parser) -> {
             try {
@@ -130,6 +131,7 @@ public final class Pipeline implements AutoCloseable {
         JobResults results = new JobResults(list, false);
         for (JobEntry entry : list.jobs()) {
             ReadJob job = read(entry);
+            checkEngine(job);
             Instant began = host.clock().instant();
             TrialOutcome outcome = fitAndRun(job, List.of(), TrialRunner::withoutNeedlessRepeats, tell);
             results.tried(job, outcome, Duration.between(began, host.clock().instant()));
@@ -306,6 +308,13 @@ public final class Pipeline implements AutoCloseable {
             return job.with(job.request().rehearsing(planned));
         } catch (Refusal e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new JobFileException(Story.reason(e));
+        }
+    }
+
+    /** Reading a job takes the machine image, which is not worth building for an engine that cannot run the job. */
+    private void checkEngine(ReadJob job) {
+        if (job.cluster().running().isEmpty()) {
+            host.checkEngine(job.cluster().base());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.topology.internal;
 
+import java.util.stream.Collectors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -100,6 +101,14 @@ public final class VerbatimFiles {
             }
         });
         return texts;
+    }
+
+    /** All rules for the packet filter that a node loads when it starts, with any addresses. */
+    public String packetFilter(NodeSpec node) {
+        return withPlaceholders(node).entrySet().stream()
+                .filter(file -> file.getKey().endsWith(".nft"))
+                .map(file -> file.getValue().content())
+                .collect(Collectors.joining("\n"));
     }
 
     /** All files of a node, with any addresses, and with the name of each token in place of its secret. */

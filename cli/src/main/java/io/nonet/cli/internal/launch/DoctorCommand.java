@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         header = "Check whether this host can launch a cluster.",
         description = "Checks everything that a launch needs, without launching a cluster. Exit code 0 if all is"
-                + " there, 3 if not. If Docker runs in a virtual machine, some checks run in a temporary"
-                + " container.",
+                + " there, 3 if not. A temporary container tries the kernel of the engine's host.",
         footer = {"  ./nonet doctor", "  ./nonet doctor --json | jq .findings"})
 public final class DoctorCommand extends ClusterCommand {
     @Option(

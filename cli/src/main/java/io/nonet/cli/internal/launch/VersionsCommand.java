@@ -7,7 +7,7 @@ import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
-import io.nonet.cli.internal.use.HashicorpReleases;
+import io.nonet.image.internal.HashicorpReleases;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Release;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.test;
 
+import io.nonet.image.internal.ImageRecipe;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.internal.command.CliCommand;
@@ -351,11 +352,11 @@ public final class ScenarioCommand extends CliCommand {
             if (!dryRun) {
                 CommandReport.removeEarlier(context.host());
             }
-            if (!cloud.isChosen() && plans.containsKey("web-interfaces")) {
-                context.host().prepareBrowser();
-            }
             if (!cloud.isChosen()) {
                 plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildImages);
+            }
+            if (!cloud.isChosen() && plans.containsKey("web-interfaces")) {
+                context.host().prepare(ImageRecipe.browser());
             }
             return plans;
         }

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.image.internal.HashicorpReleases;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -226,10 +227,23 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
             if (imageRunsHere(image)) {
                 images.copy(image, pathInImage(agent, version), program);
             } else {
-                releases.download(agent.label(), version, platform, program);
+                download(agent.label(), version, program);
             }
         }
         return folder;
+    }
+
+    private void download(String name, String version, Path program) {
+        try {
+            releases.download(name, version, platform, program);
+        } catch (IOException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot download " + name + " " + version + " for " + platform + ": " + e.getMessage(),
+                    "Install consul and nomad yourself (brew install hashicorp/tap/consul hashicorp/tap/nomad, or"
+                            + " https://developer.hashicorp.com/consul/install), or run them on a node: ./nonet exec"
+                            + " consul-0 -- consul members",
+                    e);
+        }
     }
 
     /** Whether the programs in the machine image run on this computer. */

@@ -1,9 +1,11 @@
 package io.nonet.cli.internal.use;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cli.ReleaseSite;
+import io.nonet.cluster.testing.ReleaseSite;
+import io.nonet.image.internal.HashicorpReleases;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
@@ -170,7 +172,7 @@ class AgentBinariesTest {
                 cache,
                 HashicorpReleases.platform(system, architecture),
                 image,
-                new HashicorpReleases(site.address(), ReleaseSite.PUBLISHER.key()));
+                new HashicorpReleases(Map.of("NONET_HASHICORP_URL", site.address().toString()), ReleaseSite.PUBLISHER.key()));
     }
 
     private record TestingImage(List<String> copied) implements AgentBinaries.Images {

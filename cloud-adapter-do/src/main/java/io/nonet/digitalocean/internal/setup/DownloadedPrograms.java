@@ -1,5 +1,8 @@
 package io.nonet.digitalocean.internal.setup;
 
+import io.nonet.image.internal.Publisher;
+import io.nonet.image.internal.RecipeFiles;
+import io.nonet.image.internal.Trust;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -29,41 +32,17 @@ import java.util.Set;
  */
 public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String hashicorpKey, String sums)
         implements Programs {
-    public static final String HASHICORP_VARIABLE = "NONET_HASHICORP_URL";
-    public static final String TOXIPROXY_VARIABLE = "NONET_TOXIPROXY_URL";
-
-    private static final URI HASHICORP = URI.create("https://releases.hashicorp.com");
-    private static final URI TOXIPROXY = URI.create("https://github.com/Shopify/toxiproxy/releases/download");
-    private static final URI CNI = URI.create("https://github.com/containernetworking/plugins/releases/download");
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** Uses the publishers' sites, or the mirrors in environment variables. */
     public static DownloadedPrograms from(Map<String, String> environment) {
+        Trust trust = Trust.builtIn();
         return new DownloadedPrograms(
-                mirror(environment, HASHICORP_VARIABLE, HASHICORP),
-                mirror(environment, TOXIPROXY_VARIABLE, TOXIPROXY),
-                mirror(environment, "NONET_CNI_URL", CNI),
-                MachineSetUp.text("hashicorp.asc"),
-                MachineSetUp.text("toxiproxy.sha256") + MachineSetUp.text("cni.sha256"));
-    }
-
-    private static URI mirror(Map<String, String> environment, String variable, URI official) {
-        String given = environment.getOrDefault(variable, "");
-        if (given.isBlank()) {
-            return official;
-        }
-        try {
-            URI mirror = new URI(given.strip().replaceFirst("/+$", ""));
-            if (Set.of("http", "https").contains(String.valueOf(mirror.getScheme())) && mirror.getHost() != null) {
-                return mirror;
-            }
-        } catch (URISyntaxException e) {
-            // Refused below, like an address without a host.
-        }
-        throw new EnvironmentUnusableException(
-                variable + ": expected an address such as " + official + ", found '"
-                        + given.replaceFirst("^(\\s*\\w+://)?.*@", "$1") + "'.",
-                "Correct it, or unset it.");
+                Publisher.HASHICORP.site(environment),
+                Publisher.TOXIPROXY.site(environment),
+                Publisher.CNI.site(environment),
+                trust.hashicorpKey(),
+                trust.checksums());
     }
 
     @Override
@@ -74,12 +53,12 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String h
         List<String> arguments = List.of(
                 versions.consul(),
                 nomad,
-                version("TOXIPROXY_VERSION"),
+                RecipeFiles.version("TOXIPROXY_VERSION"),
                 hashicorp.toString(),
                 toxiproxy.toString(),
                 vault,
                 sums,
-                machine.node().is(Role.NOMAD_CLIENT) ? version("CNI_VERSION") : "",
+                machine.node().is(Role.NOMAD_CLIENT) ? RecipeFiles.version("CNI_VERSION") : "",
                 cni.toString());
         MachineSetUp.step(
                 machine,
@@ -104,17 +83,5 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String h
                         hashicorp.toString()),
                 new ByteArrayInputStream(hashicorpKey.getBytes(UTF_8)),
                 "Check that this version is released, and repeat the upgrade.");
-    }
-
-    /** The version in the machine image. */
-    private static String version(String name) {
-        String setting = name + "=";
-        return MachineSetUp.text("versions.env")
-                .lines()
-                .filter(line -> line.startsWith(setting))
-                .map(line -> line.substring(setting.length()))
-                .findFirst()
-                .orElseThrow(() -> new EnvironmentUnusableException(
-                        "images/versions.env does not set " + name + ".", "Set it there, and build again."));
     }
 }

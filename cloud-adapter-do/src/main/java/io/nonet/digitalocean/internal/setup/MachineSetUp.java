@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * <p>These files include keys and certificates, which are sent only over SSH. Safe to repeat after an interruption.
  */
 public record MachineSetUp(Programs programs) {
-    /** The packages of the machine image, as in {@code images/build}; without its init, since a droplet has its own. */
+    /** The packages of the machine image, as in its {@code ImageRecipe}; without its init, since a droplet has its own. */
     static final List<String> PACKAGES = List.of(
             "runit",
             "nftables",

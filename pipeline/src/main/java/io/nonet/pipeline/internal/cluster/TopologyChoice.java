@@ -1,5 +1,8 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Program;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.ACL;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.ALLOW;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.BINARIES;
@@ -497,7 +500,11 @@ public final class TopologyChoice {
         Optional<String> ofConsul = versionInOwnImage(Agent.CONSUL);
         Optional<String> ofNomad = versionInOwnImage(Agent.NOMAD);
         host.prepare();
-        return host.engine().get().prepare(folder, ofConsul, ofNomad, host::say);
+        DockerProvisioner engine = host.engine().get();
+        Program consul = engine.programIn(folder, Agent.CONSUL, ofConsul, host::say);
+        Program nomad = engine.programIn(folder, Agent.NOMAD, ofNomad, host::say);
+        engine.prepare(ImageRecipe.machine(consul, nomad), host::say);
+        return new Versions(consul.version(), nomad.version());
     }
 
     /** The user's own program replaces the file's version; the other agent keeps it. */

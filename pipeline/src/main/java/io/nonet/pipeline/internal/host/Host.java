@@ -1,5 +1,7 @@
 package io.nonet.pipeline.internal.host;
 
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Scripts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Topology;
@@ -26,9 +28,6 @@ public record Host(
         Clock clock,
         Supplier<DockerProvisioner> engine,
         Consumer<String> messages) {
-    /** The script {@code nonet} sets it to yes or no. A program that was started in another way leaves Docker as it finds it. */
-    private static final String INSTALL = "NONET_INSTALL";
-
     public void say(String line) {
         messages.accept(line);
     }
@@ -49,20 +48,23 @@ public record Host(
 
     /** Starts Docker, and builds the machine images of a cluster that it lacks. With {@code --no-install} it only says what is missing. */
     public void buildImages(Topology topology) {
-        build(topology);
+        startEngine();
+        engine.get().prepare(topology, messages);
+        completeClassArchive();
         validate(topology);
     }
 
     /** Builds the machine images without Vault's, and without a look at the files of {@code --like}. It is enough to read files. */
     public void buildMachineImages(Topology topology) {
-        build(topology.toBuilder().vault(false).build());
+        startEngine();
+        engine.get().prepareImages(topology.toBuilder().vault(false).build(), messages);
+        completeClassArchive();
     }
 
-    private void build(Topology topology) {
-        prepare();
-        if (!"no".equals(environment.get(INSTALL))) {
-            engine.get().prepare(topology, messages);
-        }
+    /** Starts Docker, and refuses an engine that cannot run such a cluster before any image is built for it. */
+    public void checkEngine(Topology topology) {
+        startEngine();
+        engine.get().checkEngine(topology);
     }
 
     /** Has the agents' programs check the files of {@code --like}, once. Without their image, as in a first dry run, it says that they have not. */
@@ -80,24 +82,18 @@ public record Host(
 
     /** Starts Docker, and builds the default image, from which all others are built. */
     public void prepare() {
-        prepare(false);
+        prepare(ImageRecipe.machine());
     }
 
-    /** Starts Docker, and builds the default image and that of the browser. */
-    public void prepareBrowser() {
-        prepare(true);
+    /** Starts Docker, and builds an image unless it is up to date. */
+    public void prepare(ImageRecipe image) {
+        startEngine();
+        engine.get().prepare(image, messages);
     }
 
-    private void prepare(boolean withBrowser) {
-        if (environment.containsKey(INSTALL)) {
-            engine.get().prepareHost(withBrowser, messages);
-            completeClassArchive();
-        }
-    }
-
-    /** Starts Docker for a command that needs no image. */
+    /** Starts Docker if the script {@code nonet} has started this program. Any other leaves Docker as it finds it. */
     public void startEngine() {
-        if (environment.containsKey(INSTALL)) {
+        if (environment.containsKey(Scripts.INSTALL)) {
             engine.get().startEngine(messages);
         }
     }

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ShutdownHook;
@@ -172,7 +173,7 @@ public final class TrialRunner {
 
     private void prepareImages() {
         if (request.through().filter(one -> one != Balancer.FABIO).isPresent()) {
-            var _ = host.engine().get().prepareTraefik(host::say);
+            host.engine().get().prepare(ImageRecipe.traefik(), host::say);
         }
         if (running.isEmpty()) {
             TaskImages.unpackAhead(

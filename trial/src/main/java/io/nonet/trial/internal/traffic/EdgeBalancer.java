@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.image.internal.ImageRecipe;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -88,7 +89,7 @@ public final class EdgeBalancer implements AutoCloseable {
                 cluster,
                 "edge",
                 isTraefik
-                        ? Optional.of(DockerProvisioner.connect().prepareTraefik(line -> story.step(line, () -> {})))
+                        ? Optional.of(DockerProvisioner.connect().prepare(ImageRecipe.traefik(), line -> story.step(line, () -> {})))
                         : Optional.empty(),
                 files,
                 List.of(

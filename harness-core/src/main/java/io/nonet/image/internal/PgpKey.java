@@ -1,5 +1,9 @@
-package io.nonet.cli.internal.use;
+package io.nonet.image.internal;
 
+import java.time.Instant;
+import java.util.stream.StreamSupport;
+import org.bouncycastle.bcpg.sig.KeyFlags;
+import org.bouncycastle.openpgp.PGPPublicKeyRing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
@@ -24,7 +28,8 @@ import org.bouncycastle.openpgp.operator.bc.BcPGPContentVerifierBuilderProvider;
 /**
  * A publisher's OpenPGP key, which checks detached signatures of binary files with SHA-2.
  *
- * <p>The key is Nonet's own copy, so all its subkeys are trusted, and none expires: releases outlive the keys that signed them.
+ * <p>The key is Nonet's own copy, so what it says of its subkeys is trusted. Releases outlive the keys that signed them, so a key counts
+ * if one of the blocks allowed it to sign at the time of the signature.
  *
  * @param armored one or more blocks in ASCII armor; text around them is ignored
  */
@@ -41,12 +46,12 @@ record PgpKey(String armored) {
      * @throws SignatureException if it has not; the message says why
      */
     void verify(byte[] content, byte[] signatures) throws SignatureException {
-        List<PGPPublicKey> keys = keys();
+        List<PGPPublicKeyRing> blocks = blocks();
         try {
             if (new BcPGPObjectFactory(signatures).nextObject() instanceof PGPSignatureList list) {
                 for (PGPSignature signature : list) {
-                    for (PGPPublicKey key : keys) {
-                        if (isValid(signature, key, content)) {
+                    for (PGPPublicKeyRing block : blocks) {
+                        if (isValid(signature, block, content)) {
                             return;
                         }
                     }
@@ -56,13 +61,18 @@ record PgpKey(String armored) {
             // Bouncy Castle reports some malformed packets with unchecked exceptions.
             throw new SignatureException("the signature is not in OpenPGP's binary format", e);
         }
-        throw new SignatureException("the signature is of another file, or by another key");
+        throw new SignatureException("the signature is of another file, or by a key that is unknown or had expired");
     }
 
-    private static boolean isValid(PGPSignature signature, PGPPublicKey key, byte[] content) throws PGPException {
-        if (signature.getSignatureType() != PGPSignature.BINARY_DOCUMENT
+    private static boolean isValid(PGPSignature signature, PGPPublicKeyRing block, byte[] content) throws PGPException {
+        PGPPublicKey key = block.getPublicKey(signature.getKeyID());
+        Instant signed = signature.getCreationTime().toInstant();
+        if (key == null
+                || signature.getSignatureType() != PGPSignature.BINARY_DOCUMENT
                 || !HASHES.contains(signature.getHashAlgorithm())
-                || signature.getKeyID() != key.getKeyID()) {
+                || !isForSigning(key)
+                || !isInForce(key, signed)
+                || !isInForce(block.getPublicKey(), signed)) {
             return false;
         }
         signature.init(new BcPGPContentVerifierBuilderProvider(), key);
@@ -70,18 +80,32 @@ record PgpKey(String armored) {
         return signature.verify();
     }
 
-    /** The key and its subkeys. */
-    List<PGPPublicKey> keys() {
-        List<PGPPublicKey> keys = new ArrayList<>();
+    private static boolean isForSigning(PGPPublicKey key) {
+        Iterable<PGPSignature> certifications = key::getSignatures;
+        return StreamSupport.stream(certifications.spliterator(), false)
+                .filter(PGPSignature::hasSubpackets)
+                .anyMatch(one -> (one.getHashedSubPackets().getKeyFlags() & KeyFlags.SIGN_DATA) != 0);
+    }
+
+    private static boolean isInForce(PGPPublicKey key, Instant time) {
+        Instant created = key.getCreationTime().toInstant();
+        return !key.hasRevocation()
+                && !time.isBefore(created)
+                && (key.getValidSeconds() == 0 || time.isBefore(created.plusSeconds(key.getValidSeconds())));
+    }
+
+    /** The key and its subkeys, as each block has them. */
+    List<PGPPublicKeyRing> blocks() {
+        List<PGPPublicKeyRing> blocks = new ArrayList<>();
         Matcher block = BLOCK.matcher(armored);
         while (block.find()) {
             try (InputStream packets = new ArmoredInputStream(
                     new ByteArrayInputStream(block.group().getBytes(UTF_8)))) {
-                new BcPGPPublicKeyRingCollection(packets).forEach(ring -> ring.forEach(keys::add));
+                new BcPGPPublicKeyRingCollection(packets).forEach(blocks::add);
             } catch (IOException | PGPException e) {
                 throw new IllegalStateException("This artifact was built with a broken key", e);
             }
         }
-        return keys;
+        return blocks;
     }
 }

@@ -1,8 +1,8 @@
-package io.nonet.cli;
+package io.nonet.cluster.testing;
 
+import io.nonet.cluster.internal.Sha256;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.nonet.digitalocean.fake.FakePublisher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -71,10 +71,10 @@ public final class ReleaseSite implements AutoCloseable {
     }
 
     /** Publishes a file, and adds its checksum to a list in the same folder. */
-    void publish(String folder, String file, String sums, byte[] content) {
+    public void publish(String folder, String file, String sums, byte[] content) {
         replace(folder + file, content);
         byte[] list = files.getOrDefault(folder + sums, new byte[0]);
-        String longer = new String(list, StandardCharsets.UTF_8) + sha256(content) + "  " + file + "\n";
+        String longer = new String(list, StandardCharsets.UTF_8) + Sha256.of(content) + "  " + file + "\n";
         replace(folder + sums, longer.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -84,7 +84,7 @@ public final class ReleaseSite implements AutoCloseable {
     }
 
     /** Publishes HashiCorp's index of all versions of a program. */
-    void publishIndex(String name, String... versions) {
+    public void publishIndex(String name, String... versions) {
         String entries = Arrays.stream(versions)
                 .map(version -> "\"" + version + "\":{\"name\":\"" + name + "\",\"version\":\"" + version
                         + "\",\"builds\":[{\"version\":\"" + version + "\",\"os\":\"linux\"}]}")
@@ -94,17 +94,17 @@ public final class ReleaseSite implements AutoCloseable {
     }
 
     /** Makes the server answer with an error instead of a file. */
-    void refuse(String path, int status) {
+    public void refuse(String path, int status) {
         refusals.put(path, status);
     }
 
     /** Makes the server close the connection in the middle of a file. */
-    void cutOff(String path) {
+    public void cutOff(String path) {
         cutOff.add(path);
     }
 
     /** Makes the server send half of a file and then nothing more, without closing the connection. */
-    void standStill(String path) {
+    public void standStill(String path) {
         standingStill.add(path);
     }
 
@@ -137,14 +137,6 @@ public final class ReleaseSite implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
         }
     }
 }

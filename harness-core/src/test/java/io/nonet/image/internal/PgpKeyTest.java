@@ -1,11 +1,12 @@
-package io.nonet.cli.internal.use;
+package io.nonet.image.internal;
 
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cli.ReleaseSite;
-import io.nonet.digitalocean.fake.FakePublisher;
+import io.nonet.cluster.testing.ReleaseSite;
+import io.nonet.cluster.testing.FakePublisher;
 import java.security.SignatureException;
 import java.util.Arrays;
 import java.util.Map;
@@ -18,7 +19,7 @@ class PgpKeyTest {
     private static final byte[] LIST = "0123  consul.zip\n".getBytes(UTF_8);
 
     private final PgpKey key = new PgpKey(PUBLISHER.key());
-    private final PgpKey hashicorp = new PgpKey(HashicorpReleases.from(Map.of()).key());
+    private final PgpKey hashicorp = new PgpKey(Trust.builtIn().hashicorpKey());
 
     @Test
     void acceptsAKeyFromAnyBlock() throws SignatureException {
@@ -64,9 +65,24 @@ class PgpKeyTest {
 
     @Test
     void readsHashicorpsKeyAndItsThreeSubkeysFromBothBlocks() {
-        assertThat(hashicorp.keys()).hasSize(8);
-        assertThat(hashicorp.keys().stream().map(PGPPublicKey::getKeyID).distinct())
-                .hasSize(4);
+        assertThat(hashicorp.blocks()).hasSize(2).allSatisfy(block -> assertThat(block).hasSize(4));
+    }
+
+    @Test
+    void aKeyCountsOnlyForWhatItSignedBeforeItExpired() throws SignatureException {
+        PgpKey forADay = new PgpKey(PUBLISHER.key(true, Duration.ofDays(1)));
+        byte[] late = PUBLISHER.sign(LIST, Duration.ofDays(2));
+
+        forADay.verify(LIST, PUBLISHER.sign(LIST, Duration.ofHours(23)));
+        assertThatThrownBy(() -> forADay.verify(LIST, late)).isInstanceOf(SignatureException.class);
+        new PgpKey(forADay.armored() + PUBLISHER.key(true, Duration.ofDays(3))).verify(LIST, late);
+    }
+
+    @Test
+    void refusesAKeyThatIsNotForSigningAndASignatureFromBeforeTheKey() {
+        assertThatThrownBy(() -> new PgpKey(PUBLISHER.key(false, Duration.ZERO)).verify(LIST, PUBLISHER.sign(LIST)))
+                .isInstanceOf(SignatureException.class);
+        assertThatThrownBy(() -> key.verify(LIST, PUBLISHER.sign(LIST, Duration.ofDays(-1)))).isInstanceOf(SignatureException.class);
     }
 
     private static byte[] list(int number) {

@@ -1,5 +1,6 @@
-package io.nonet.digitalocean.fake;
+package io.nonet.cluster.testing;
 
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -16,9 +17,8 @@ import java.util.Base64;
 
 /** Signs files as HashiCorp does, with a new OpenPGP key (RFC 4880): version 4, RSA and SHA-256. */
 public final class FakePublisher {
-    /** A time in 2020, for the key and all signatures. */
-    private static final byte[] CREATED =
-            ByteBuffer.allocate(4).putInt(1_600_000_000).array();
+    /** A time in 2020, for the key. */
+    private static final int CREATED = 1_600_000_000;
 
     private final KeyPair pair;
     private final byte[] publicKey;
@@ -38,12 +38,18 @@ public final class FakePublisher {
         }
         RSAPublicKey rsa = (RSAPublicKey) pair.getPublic();
         publicKey =
-                packet(6, join(bytes(4), CREATED, bytes(1), number(rsa.getModulus()), number(rsa.getPublicExponent())));
+                packet(6, join(bytes(4), seconds(CREATED), bytes(1), number(rsa.getModulus()), number(rsa.getPublicExponent())));
     }
 
     /** The public key in ASCII armor, with a signature of its own that lets it sign. */
     public String key() {
-        byte[] certified = join(publicKey, signature(0x1f, bytes(2, 27, 3), publicKey));
+        return key(true, Duration.ZERO);
+    }
+
+    /** @param lifetime zero for a key that does not expire */
+    public String key(boolean maySign, Duration lifetime) {
+        byte[] fields = join(bytes(2, 27, maySign ? 3 : 1), lifetime.isZero() ? bytes() : join(bytes(5, 9), seconds(lifetime.toSeconds())));
+        byte[] certified = join(publicKey, signature(0x1f, Duration.ZERO, fields, publicKey));
         return "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n"
                 + Base64.getMimeEncoder(64, "\n".getBytes(UTF_8)).encodeToString(certified)
                 + "\n-----END PGP PUBLIC KEY BLOCK-----\n";
@@ -51,13 +57,22 @@ public final class FakePublisher {
 
     /** The content of a file's {@code .sig}. */
     public byte[] sign(byte[] content) {
-        return signature(0, bytes(), content);
+        return sign(content, Duration.ZERO);
     }
 
-    private byte[] signature(int type, byte[] moreFields, byte[] content) {
+    /** A signature that was made so long after the key. */
+    public byte[] sign(byte[] content, Duration later) {
+        return signature(0, later, bytes(), content);
+    }
+
+    private static byte[] seconds(long seconds) {
+        return ByteBuffer.allocate(4).putInt((int) seconds).array();
+    }
+
+    private byte[] signature(int type, Duration later, byte[] moreFields, byte[] content) {
         try {
             byte[] fingerprint = MessageDigest.getInstance("SHA-1").digest(publicKey);
-            byte[] fields = join(bytes(5, 2), CREATED, bytes(22, 33, 4), fingerprint, moreFields);
+            byte[] fields = join(bytes(5, 2), seconds(CREATED + later.toSeconds()), bytes(22, 33, 4), fingerprint, moreFields);
             byte[] hashed = join(bytes(4, type, 1, 8, 0, fields.length), fields);
             byte[] signed = join(content, hashed, bytes(4, 0xff, 0, 0, 0, hashed.length));
             Signature signature = Signature.getInstance("SHA256withRSA");

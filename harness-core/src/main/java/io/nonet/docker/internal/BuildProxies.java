@@ -1,0 +1,43 @@
+package io.nonet.docker.internal;
+
+import io.nonet.cluster.EnvironmentUnusableException;
+import java.util.HashMap;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import io.nonet.client.internal.Proxies;
+import java.net.URI;
+/** The proxies for the containers of a build, which install Debian's packages. The engine keeps these arguments out of the image. */
+final class BuildProxies {
+    private static final URI PACKAGES = URI.create("http://deb.debian.org");
+
+    private BuildProxies() {}
+
+    /** Those that the {@code docker} command would pass, from its {@code config.json}. Without any, the proxy of Nonet's own downloads. */
+    static Map<String, String> of(Map<String, String> environment, URI engine) {
+        JsonNode all = DockerSettings.of(environment).configuration().path("proxies");
+        JsonNode chosen = all.has(engine.toString()) ? all.path(engine.toString()) : all.path("default");
+        Map<String, String> arguments = new HashMap<>();
+        for (String kind : List.of("http", "https", "no")) {
+            if (chosen.hasNonNull(kind + "Proxy")) {
+                arguments.put(kind + "_proxy", chosen.path(kind + "Proxy").asText());
+            }
+        }
+        if (!arguments.isEmpty()) {
+            return arguments;
+        }
+        try {
+            return ofDownloads(environment);
+        } catch (IllegalArgumentException e) {
+            throw new EnvironmentUnusableException(e.getMessage() + ".", "Correct the setting, or unset it.", e);
+        }
+    }
+
+    private static Map<String, String> ofDownloads(Map<String, String> environment) {
+        return new Proxies(environment).of(PACKAGES)
+                // In a container, that would be the container itself.
+                .filter(proxy -> !proxy.getHost().matches("localhost|127\\..*|\\[::1]"))
+                .map(proxy -> Map.of("http_proxy", proxy.toString().replaceFirst("^socks5:", "socks5h:")))
+                .orElse(Map.of());
+    }
+}
