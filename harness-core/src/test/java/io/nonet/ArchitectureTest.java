@@ -81,11 +81,17 @@ class ArchitectureTest {
             .resideInAnyPackage("..okhttp3..", "..okio..");
 
     @ArchTest
-    static final ArchRule bouncyCastleOnlyChecksSignatures = noClasses().that().doNotHaveSimpleName("PgpKey").should().dependOnClassesThat().resideInAPackage("org.bouncycastle..");
+    static final ArchRule bouncyCastleOnlyChecksSignatures = noClasses()
+            .that()
+            .doNotHaveSimpleName("PgpKey")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.bouncycastle..");
 
     /** They may change or go with any version of Testcontainers, which the user's build chooses. */
     @ArchTest
-    static final ArchRule nothingUsesTheShadedClassesOfTestcontainers = noClasses().should().dependOnClassesThat().resideInAPackage("org.testcontainers.shaded..");
+    static final ArchRule nothingUsesTheShadedClassesOfTestcontainers =
+            noClasses().should().dependOnClassesThat().resideInAPackage("org.testcontainers.shaded..");
 
     @ArchTest
     static final ArchRule onlyTheExtensionBringsAClock = noClasses()

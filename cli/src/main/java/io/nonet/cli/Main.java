@@ -1,7 +1,5 @@
 package io.nonet.cli;
 
-import io.nonet.cli.internal.launch.BuildImagesCommand;
-import io.nonet.docker.internal.EngineChoice;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
@@ -16,6 +14,7 @@ import io.nonet.cli.internal.fault.HealCommand;
 import io.nonet.cli.internal.fault.LinkCommands;
 import io.nonet.cli.internal.fault.PartitionCommand;
 import io.nonet.cli.internal.fault.ServiceCommands;
+import io.nonet.cli.internal.launch.BuildImagesCommand;
 import io.nonet.cli.internal.launch.DoctorCommand;
 import io.nonet.cli.internal.launch.ListCommand;
 import io.nonet.cli.internal.launch.PowerCommands;
@@ -48,6 +47,7 @@ import io.nonet.cli.internal.use.NodeCommands;
 import io.nonet.cli.internal.use.StatusCommand;
 import io.nonet.cli.internal.use.UiCommand;
 import io.nonet.cluster.Keep;
+import io.nonet.docker.internal.EngineChoice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
 import java.util.Arrays;

@@ -54,10 +54,8 @@ class ArchitectureTest {
             .resideInAnyPackage("..dockerjava..", "org.testcontainers..", "..okhttp3..");
 
     @ArchTest
-    static final ArchRule nothingUsesBouncyCastle = noClasses()
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.bouncycastle..");
+    static final ArchRule nothingUsesBouncyCastle =
+            noClasses().should().dependOnClassesThat().resideInAPackage("org.bouncycastle..");
 
     @ArchTest
     static final ArchRule environmentIsReadInOnePlace = noClasses()

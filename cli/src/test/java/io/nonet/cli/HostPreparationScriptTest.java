@@ -1,23 +1,23 @@
 package io.nonet.cli;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import com.sun.net.httpserver.HttpServer;
-import io.nonet.image.internal.ImageRecipe;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.Optional;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.image.internal.ImageRecipe;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which commands start Docker and build the machine image. The program runs as a user who is not root, with a fake docker and a fake engine. */
@@ -39,7 +39,7 @@ class HostPreparationScriptTest {
     @BeforeEach
     void makeTheFolder() throws IOException {
         scripts = ScriptFolder.ofUser(folder);
-        
+
         scripts.standIn("docker", "echo \"$*\" >>\"$CALLS\"; exit 1\n");
         scripts.standIn("dockerd", "");
         scripts.script("web.nomad", "job \"web\" {}\n");
@@ -95,7 +95,14 @@ class HostPreparationScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--check, 0", "--check --java, 1", "--consul v1.14.3, 64", "--nomad=1.14, 64", "--vault latest, 64", "--nomad 1.6.3+ent, 3"})
+    @CsvSource({
+        "--check, 0",
+        "--check --java, 1",
+        "--consul v1.14.3, 64",
+        "--nomad=1.14, 64",
+        "--vault latest, 64",
+        "--nomad 1.6.3+ent, 3"
+    })
     void theCommandForImagesChecksThemAndItsOptions(String options, int exitCode) throws Exception {
         serve(FIT, 200);
 
@@ -108,20 +115,29 @@ class HostPreparationScriptTest {
         scripts.script("nonet", "echo \"script $*\" >>\"$CALLS\"\n");
 
         // The launch then fails, since this engine creates nothing.
-        assertThat(nonet("yes", "up", "-Dnonet.script=nonet")).as(scripts.said()).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(nonet("yes", "up", "-Dnonet.script=nonet"))
+                .as(scripts.said())
+                .isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.calls()).containsExactly("script warm-up");
     }
 
     /** Starts an engine that answers each call about an image with this status, and has no containers. */
     private void serve(String info, int ofImages) throws IOException {
-        String image = "{\"Id\": \"1\", \"Config\": {\"Labels\": {\"nonet.content\": \"" + ImageRecipe.machine().checksum() + "\"}}}";
+        String image = "{\"Id\": \"1\", \"Config\": {\"Labels\": {\"nonet.content\": \""
+                + ImageRecipe.machine().checksum() + "\"}}}";
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
             try (call) {
                 String path = call.getRequestURI().getPath();
                 boolean isImage = path.startsWith("/images/nonet");
-                byte[] body = (isImage ? image : path.matches(".*(/json|/networks)") ? "[]" : path.equals("/volumes") ? "{\"Volumes\": []}" : info).getBytes(StandardCharsets.UTF_8);
-                call.sendResponseHeaders(isImage ? ofImages : call.getRequestMethod().equals("GET") ? 200 : 500, body.length);
+                byte[] body = (isImage
+                                ? image
+                                : path.matches(".*(/json|/networks)")
+                                        ? "[]"
+                                        : path.equals("/volumes") ? "{\"Volumes\": []}" : info)
+                        .getBytes(StandardCharsets.UTF_8);
+                call.sendResponseHeaders(
+                        isImage ? ofImages : call.getRequestMethod().equals("GET") ? 200 : 500, body.length);
                 call.getResponseBody().write(body);
             }
         });
@@ -143,7 +159,9 @@ class HostPreparationScriptTest {
                         "OPTION",
                         javaOption,
                         "DOCKER_HOST",
-                        engine.map(server -> "tcp://127.0.0.1:" + server.getAddress().getPort()).orElse("unix://" + folder.resolve("no-engine.sock")),
+                        engine.map(server ->
+                                        "tcp://127.0.0.1:" + server.getAddress().getPort())
+                                .orElse("unix://" + folder.resolve("no-engine.sock")),
                         "NONET_INSTALL",
                         install),
                 "program",

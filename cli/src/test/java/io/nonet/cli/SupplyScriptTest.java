@@ -1,19 +1,19 @@
 package io.nonet.cli;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.nonet.cli.internal.command.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.nonet.cluster.internal.Sha256;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cluster.internal.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code images/supply} for a user who is not root, with a fake Go and a fake micromamba. */
 class SupplyScriptTest {
@@ -89,12 +89,25 @@ class SupplyScriptTest {
 
     @Test
     void namesAnotherWayToDebianWithoutApt() throws Exception {
-        assertThat(scripts.run(Map.of(), "images/supply", "debian", "trixie", "arm64", folder.resolve("debian.tar").toString()))
+        assertThat(scripts.run(
+                        Map.of(),
+                        "images/supply",
+                        "debian",
+                        "trixie",
+                        "arm64",
+                        folder.resolve("debian.tar").toString()))
                 .isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said()).contains("docker load");
     }
 
     private int supply(String name, String version) throws IOException, InterruptedException {
-        return scripts.run(Map.of("VERSION", version), "images/supply", "program", name, version, "arm64", folder.resolve("cache/program").toString());
+        return scripts.run(
+                Map.of("VERSION", version),
+                "images/supply",
+                "program",
+                name,
+                version,
+                "arm64",
+                folder.resolve("cache/program").toString());
     }
 }

@@ -68,6 +68,7 @@ final class ClusterPool implements AutoCloseable {
     private final Set<String> toRemove = ConcurrentHashMap.newKeySet();
     /** The topologies whose images are up to date. */
     private final Set<Topology> prepared = ConcurrentHashMap.newKeySet();
+
     private final Map<Topology, EnvironmentUnusableException> unprepared = new ConcurrentHashMap<>();
     /** The threads that are launching a cluster. */
     private final Set<Thread> launching = ConcurrentHashMap.newKeySet();
@@ -206,17 +207,21 @@ final class ClusterPool implements AutoCloseable {
     Map<String, String> prepareImage(ClusterRequest request) {
         try {
             if (launcher().provisioner() instanceof DockerProvisioner docker) {
-                if (attached.isEmpty() && !prepared.contains(request.sharingKey()) && !unprepared.containsKey(request.sharingKey())) {
+                if (attached.isEmpty()
+                        && !prepared.contains(request.sharingKey())
+                        && !unprepared.containsKey(request.sharingKey())) {
                     ClassPath.explaining(() -> {
- docker.prepare(request.topology(), LOG::info);
- return true;});
+                        docker.prepare(request.topology(), LOG::info);
+                        return true;
+                    });
                     prepared.add(request.sharingKey());
                 }
                 return Map.of(
                         "nonet/machine", docker.imageId(actualTopology(request).versions()));
             }
         } catch (EnvironmentUnusableException e) {
-            // The test fails with it when it asks for its cluster, so that it gets a run. No later test waits for the same failure.
+            // The test fails with it when it asks for its cluster, so that it gets a run. No later test waits for the
+            // same failure.
             unprepared.putIfAbsent(request.sharingKey(), e);
         }
         return Map.of();

@@ -1,11 +1,11 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.OperatingSystem;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.LateChecks;
+import io.nonet.cluster.internal.OperatingSystem;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.topology.Topology;

@@ -1,9 +1,9 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.OperatingSystem;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.OperatingSystem;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.junit.internal.ClusterRequest;

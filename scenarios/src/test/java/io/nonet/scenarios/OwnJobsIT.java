@@ -6,7 +6,6 @@ import static io.nonet.scenarios.workload.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.EngineConnection;
@@ -27,6 +26,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,16 +2,6 @@ package io.nonet.digitalocean.fake;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
-import nonet.internal.com.github.dockerjava.api.model.Capability;
-import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.LogConfig;
-import nonet.internal.com.github.dockerjava.api.model.Volume;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
@@ -25,6 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.LogConfig;
+import nonet.internal.com.github.dockerjava.api.model.Volume;
 import org.awaitility.Awaitility;
 
 /** A droplet that is a container. Its operations run one after the other, in the order of the calls. */

@@ -1,9 +1,5 @@
 package io.nonet.digitalocean.fake;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
@@ -26,6 +22,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

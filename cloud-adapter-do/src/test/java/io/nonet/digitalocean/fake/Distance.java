@@ -2,12 +2,12 @@ package io.nonet.digitalocean.fake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 
 /**
  * The network between the operator and each droplet.

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.testing.FakePublisher;
 import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
-import io.nonet.cluster.testing.FakePublisher;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.digitalocean.internal.DigitalOcean.NodeDroplet;
 import io.nonet.digitalocean.internal.api.Pauses;

@@ -1,18 +1,18 @@
 package io.nonet.client.internal;
 
-import java.util.Base64;
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Base64;
 import nonet.internal.okhttp3.Credentials;
 import nonet.internal.okhttp3.HttpUrl;
 import nonet.internal.okhttp3.OkHttpClient;
 import nonet.internal.okhttp3.Request;
 import nonet.internal.okhttp3.Response;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a file from a web server outside the cluster, such as a release site. Follows redirects. */
 public final class Download {

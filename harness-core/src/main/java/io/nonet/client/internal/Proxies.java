@@ -1,21 +1,20 @@
 package io.nonet.client.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.net.URI;
-import java.net.URISyntaxException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.net.Proxy;
-import java.net.ProxySelector;
-import java.net.SocketAddress;
-import java.net.URLEncoder;
 
 /**
  * Chooses the proxy for a download. The JVM's settings come first, such as {@code https.proxyHost}. Without them it follows the variables
@@ -54,8 +53,8 @@ public final class Proxies extends ProxySelector {
         String login = user.isEmpty()
                 ? ""
                 : encoded(user) + ":" + encoded(System.getProperty(scheme + ".proxyPassword", "")) + "@";
-        return URI.create((proxy.type() == Proxy.Type.SOCKS ? "socks5://" : "http://") + login
-                + address.getHostString() + ":" + address.getPort());
+        return URI.create((proxy.type() == Proxy.Type.SOCKS ? "socks5://" : "http://") + login + address.getHostString()
+                + ":" + address.getPort());
     }
 
     private static String encoded(String text) {
@@ -83,8 +82,9 @@ public final class Proxies extends ProxySelector {
             return new URI(given.contains("://") ? given : "http://" + given).parseServerAuthority();
         } catch (URISyntaxException e) {
             // Neither the value nor the exception, since both may have a password.
-            throw new IllegalArgumentException(variable + ": expected an address such as http://proxy.example.com:3128, with the special"
-                    + " characters of a password written as %XX");
+            throw new IllegalArgumentException(
+                    variable + ": expected an address such as http://proxy.example.com:3128, with the special"
+                            + " characters of a password written as %XX");
         }
     }
 

@@ -24,7 +24,6 @@ public final class CacheFolder {
         return cache.toAbsolutePath().resolve("nonet");
     }
 
-
     /** The error for a file of the cache that cannot be written. A build container often has no home folder for its user. */
     public static EnvironmentUnusableException unwritable(IOException cause) {
         return new EnvironmentUnusableException(

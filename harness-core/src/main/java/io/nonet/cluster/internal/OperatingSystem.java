@@ -1,6 +1,7 @@
 package io.nonet.cluster.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
+
 /** The system on which this process runs. */
 public final class OperatingSystem {
     private OperatingSystem() {}

@@ -1,8 +1,5 @@
 package io.nonet.cluster.internal;
 
-import java.util.concurrent.Future;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.CompletionService;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -12,9 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -103,7 +103,8 @@ public final class Parallel {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletionService<Boolean> ends = new ExecutorCompletionService<>(threads);
             try {
-                List<Future<Boolean>> started = tasks.stream().map(task -> ends.submit(task, true)).toList();
+                List<Future<Boolean>> started =
+                        tasks.stream().map(task -> ends.submit(task, true)).toList();
                 for (int ended = 0; ended < started.size(); ended++) {
                     ends.take().get();
                 }

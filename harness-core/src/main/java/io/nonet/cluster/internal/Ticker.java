@@ -1,8 +1,9 @@
 package io.nonet.cluster.internal;
 
-import java.util.concurrent.CountDownLatch;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+
 /** Repeats a task on a thread of its own until it is closed. The first time is after one interval. */
 public final class Ticker implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);

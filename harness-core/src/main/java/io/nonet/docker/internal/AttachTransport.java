@@ -1,12 +1,12 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.LogConfig;
 import io.nonet.stream.internal.Transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.LogConfig;
 
 /** Starts a container whose first process is {@code streams.pl}. The engine removes it when its stream ends, also if this process is killed. */
 record AttachTransport(Engine engine, String container) implements Transport {

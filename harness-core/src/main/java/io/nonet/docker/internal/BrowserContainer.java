@@ -1,14 +1,7 @@
 package io.nonet.docker.internal;
 
-import io.nonet.image.internal.ImageRecipe;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.model.Capability;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.stream.internal.RemoteSockets;
 import io.nonet.stream.internal.Tunnel;
 import io.nonet.topology.config.internal.MachineFile;
@@ -25,6 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A container with Chromium and ChromeDriver, from the image {@code nonet/browser} .
@@ -104,9 +102,10 @@ public final class BrowserContainer implements AutoCloseable {
         ImageMaker.of(engine, LOG::info).provide(image);
         HostConfig host = HostConfig.newHostConfig()
                 .withCapDrop(Capability.ALL)
-                .withSecurityOpts(List.of("no-new-privileges", Unconfined.WITHOUT_APPARMOR, "seccomp=" + SECCOMP_PROFILE));
-        var container =
-                SideContainer.create(engine.docker, cluster, name, image.name(), creating -> creating.withHostConfig(host));
+                .withSecurityOpts(
+                        List.of("no-new-privileges", Unconfined.WITHOUT_APPARMOR, "seccomp=" + SECCOMP_PROFILE));
+        var container = SideContainer.create(
+                engine.docker, cluster, name, image.name(), creating -> creating.withHostConfig(host));
         BrowserContainer browser = new BrowserContainer(engine, container);
         List<MachineFile> all = new ArrayList<>(files);
         all.add(new MachineFile("/etc/browser/nginx.conf", GATE.formatted(GATE_PORT, browser.secret), 0600));

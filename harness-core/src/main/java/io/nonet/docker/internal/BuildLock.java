@@ -1,19 +1,20 @@
 package io.nonet.docker.internal;
 
-import io.nonet.image.internal.BuildProgress;
-import org.awaitility.core.ConditionTimeoutException;
-import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import java.time.Duration;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.image.internal.ImageRecipe;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
-import java.util.Optional;
 import io.nonet.cluster.internal.Sha256;
 import io.nonet.cluster.internal.Ticker;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.image.internal.BuildProgress;
+import io.nonet.image.internal.ImageRecipe;
+import java.time.Duration;
+import java.util.Optional;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
+import org.awaitility.core.ConditionTimeoutException;
+
 /**
  * Lets one process at a time build an image. Those that share an engine may share no file, so the lock is a container: the engine gives its
  * name only once. The container ends and is removed when its holder sends no more signals, so a killed build blocks nobody for long.
@@ -69,10 +70,14 @@ final class BuildLock implements AutoCloseable {
     }
 
     static TemporaryContainer create(DockerClient docker, String name, String tool) {
-        return TemporaryContainer.create(docker, tool, settings -> settings.withName(name)
-                .withEntrypoint("bash", "-c", WHILE_SIGNALLED)
-                .withCmd()
-                .withHostConfig(Unconfined.forSignals().withNetworkMode("none").withAutoRemove(true)));
+        return TemporaryContainer.create(
+                docker,
+                tool,
+                settings -> settings.withName(name)
+                        .withEntrypoint("bash", "-c", WHILE_SIGNALLED)
+                        .withCmd()
+                        .withHostConfig(
+                                Unconfined.forSignals().withNetworkMode("none").withAutoRemove(true)));
     }
 
     private static Optional<BuildLock> tryToTake(DockerClient docker, String name, String tool) {

@@ -1,12 +1,13 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.internal.Proxies;
+import io.nonet.cluster.EnvironmentUnusableException;
+import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.nonet.client.internal.Proxies;
-import java.net.URI;
+
 /** The proxies for the containers of a build, which install Debian's packages. The engine keeps these arguments out of the image. */
 final class BuildProxies {
     private static final URI PACKAGES = URI.create("http://deb.debian.org");
@@ -34,7 +35,8 @@ final class BuildProxies {
     }
 
     private static Map<String, String> ofDownloads(Map<String, String> environment) {
-        return new Proxies(environment).of(PACKAGES)
+        return new Proxies(environment)
+                .of(PACKAGES)
                 // In a container, that would be the container itself.
                 .filter(proxy -> !proxy.getHost().matches("localhost|127\\..*|\\[::1]"))
                 .map(proxy -> Map.of("http_proxy", proxy.toString().replaceFirst("^socks5:", "socks5h:")))

@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.stream.internal.Tunnel;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
 
 /**
  * The ports on this computer that lead to the containers of one cluster. They are this process's own, and pass the cluster's {@link

@@ -1,12 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Bind;
-import nonet.internal.com.github.dockerjava.api.model.Container;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Machine;
@@ -29,6 +22,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Bind;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** The containers, volumes and networks of one cluster. They are found by their labels. */

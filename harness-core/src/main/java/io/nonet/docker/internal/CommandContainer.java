@@ -1,11 +1,11 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.ExecResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 
 /** A short-lived container that only runs this process's commands and connections, and ends with it. */
 record CommandContainer(TemporaryContainer container, ContainerLink link) implements AutoCloseable {

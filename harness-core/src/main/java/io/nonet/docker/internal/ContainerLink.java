@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.HostSpeed;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 

@@ -2,14 +2,14 @@ package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.async.ResultCallback;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Frame;
 import java.io.ByteArrayOutputStream;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.async.ResultCallback;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Frame;
 
 /** The output of a container's main command. */
 class ContainerOutput extends ResultCallback.Adapter<Frame> {

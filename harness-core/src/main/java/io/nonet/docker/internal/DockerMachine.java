@@ -1,16 +1,8 @@
 package io.nonet.docker.internal;
 
-import io.nonet.image.internal.ImageRecipe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.InspectContainerResponse;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.model.Container;
-import nonet.internal.com.github.dockerjava.api.model.ContainerPort;
-import nonet.internal.com.github.dockerjava.api.model.NetworkSettings;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -18,6 +10,7 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.stream.internal.Streams;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -40,6 +33,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectContainerResponse;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.ContainerPort;
+import nonet.internal.com.github.dockerjava.api.model.NetworkSettings;
 import org.apache.tools.tar.TarInputStream;
 
 /**
@@ -196,7 +196,11 @@ record DockerMachine(
 
     /** If a start fails, as for a port that is taken, Docker 29.0 to 29.9 forget the container's network, and start it without (moby 52480). */
     static void start(DockerClient docker, String container, String network, String address) {
-        if (docker.inspectContainerCmd(container).exec().getNetworkSettings().getNetworks().isEmpty()) {
+        if (docker.inspectContainerCmd(container)
+                .exec()
+                .getNetworkSettings()
+                .getNetworks()
+                .isEmpty()) {
             DockerNodes.connect(docker, container, network, address);
         }
         docker.startContainerCmd(container).exec();

@@ -1,8 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.Machine;
@@ -15,6 +12,9 @@ import io.nonet.topology.internal.Addresses;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 
 /** Changes the containers of a running cluster. Labels cannot be changed, so each new list of nodes is the label of a new, empty volume. */
 record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
@@ -87,7 +87,7 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
                         .exec();
             }
             connect(engine.docker, container, cluster, addresses(cluster).of(node));
-} catch (DockerException e) {
+        } catch (DockerException e) {
             throw refused("give " + node.name() + " another address", e);
         }
         return machine(cluster, node);
@@ -97,7 +97,8 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
         docker.connectToNetworkCmd()
                 .withNetworkId(network)
                 .withContainerId(container)
-                .withContainerNetwork(new ContainerNetwork().withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(address)))
+                .withContainerNetwork(
+                        new ContainerNetwork().withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(address)))
                 .exec();
     }
 

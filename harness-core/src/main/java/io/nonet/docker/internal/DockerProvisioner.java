@@ -1,20 +1,9 @@
 package io.nonet.docker.internal;
 
-import io.nonet.topology.Agent;
-import io.nonet.cluster.internal.CacheFolder;
-import java.nio.file.Files;
-import io.nonet.image.internal.ImageRecipe;
-import io.nonet.image.internal.Program;
-import io.nonet.image.internal.Scripts;
-import java.util.stream.Stream;
-import java.net.SocketTimeoutException;
 import static java.util.Objects.requireNonNullElse;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Container;
-import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Machine;
@@ -29,6 +18,10 @@ import io.nonet.cluster.internal.TopologyText;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.validation.AgentValidation;
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Program;
+import io.nonet.image.internal.Scripts;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
@@ -36,6 +29,8 @@ import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
+import java.net.SocketTimeoutException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,6 +43,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -191,7 +191,8 @@ public final class DockerProvisioner implements Provisioner {
      */
     public Program identify(String name, Path file, Optional<String> wanted, Consumer<String> progress) {
         prepare(ImageRecipe.machine(), progress);
-        return new OwnProgram(connected(), CacheFolder.of(System.getenv())).identify(name, file.toAbsolutePath(), wanted);
+        return new OwnProgram(connected(), CacheFolder.of(System.getenv()))
+                .identify(name, file.toAbsolutePath(), wanted);
     }
 
     /**

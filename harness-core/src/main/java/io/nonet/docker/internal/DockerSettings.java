@@ -1,17 +1,18 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.FileErrors;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.nonet.client.internal.Json;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.nonet.cluster.internal.Sha256;
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.client.internal.Json;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Sha256;
+import io.nonet.observe.internal.FileErrors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * The settings of the {@code docker} command.
  *
@@ -69,7 +70,8 @@ record DockerSettings(Map<String, String> environment, Path folder) {
         }
         Path certificates = folder.resolve("contexts/tls/" + id + "/docker");
         String host = read(file).at("/Endpoints/docker/Host").asText();
-        return Optional.of(EngineConnection.parse(host, Files.exists(certificates) ? certificates : null, "Docker context " + name));
+        return Optional.of(EngineConnection.parse(
+                host, Files.exists(certificates) ? certificates : null, "Docker context " + name));
     }
 
     Path configurationFile() {

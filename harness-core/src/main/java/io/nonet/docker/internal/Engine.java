@@ -1,11 +1,11 @@
 package io.nonet.docker.internal;
 
-import org.jspecify.annotations.Nullable;
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import org.jspecify.annotations.Nullable;
 
 /** A Docker engine, and what this process keeps open to its containers. Thread-safe. */
 final class Engine {

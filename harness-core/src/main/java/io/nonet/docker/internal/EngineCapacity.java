@@ -2,10 +2,10 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import java.io.IOException;
 import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import nonet.internal.com.github.dockerjava.api.model.Info;
-import java.io.IOException;
 
 /** The processors and memory that the Docker engine has for all containers. Docker Desktop's engine has less than its host. */
 public record EngineCapacity(int processors, long megabytes) {

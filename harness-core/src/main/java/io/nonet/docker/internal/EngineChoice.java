@@ -1,17 +1,17 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.time.Duration;
-import io.nonet.cluster.EnvironmentUnusableException;
-import org.jspecify.annotations.Nullable;
-import io.nonet.cluster.internal.OperatingSystem;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.OperatingSystem;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
@@ -60,11 +60,18 @@ public final class EngineChoice {
      */
     private static Optional<EngineConnection> ofTestcontainers(DockerSettings docker) {
         TestcontainersConfiguration settings = TestcontainersConfiguration.getInstance();
-        boolean hasVariable = !docker.environment().getOrDefault("DOCKER_HOST", "").isEmpty();
-        boolean readsHost = hasVariable || settings.getEnvVarOrProperty("dockerconfig.source", "auto").equals("auto");
+        boolean hasVariable =
+                !docker.environment().getOrDefault("DOCKER_HOST", "").isEmpty();
+        boolean readsHost = hasVariable
+                || settings.getEnvVarOrProperty("dockerconfig.source", "auto").equals("auto");
         // Testcontainers saves the strategy that has worked, and tries it first from then on.
-        String strategy = requireNonNullElse(settings.getDockerClientStrategyClassName(), followsDockerCommand ? OF_DEFAULT_SOCKET : "");
-        return named(settings.getUserProperties().getProperty("tc.host", ""), "tc.host of Testcontainers", settings, docker)
+        String strategy = requireNonNullElse(
+                settings.getDockerClientStrategyClassName(), followsDockerCommand ? OF_DEFAULT_SOCKET : "");
+        return named(
+                        settings.getUserProperties().getProperty("tc.host", ""),
+                        "tc.host of Testcontainers",
+                        settings,
+                        docker)
                 .filter(EngineConnection::listens)
                 .or(() -> named(
                                 readsHost ? settings.getEnvVarOrUserProperty("docker.host", "") : "",
@@ -82,7 +89,9 @@ public final class EngineChoice {
         if (host.isBlank()) {
             return Optional.empty();
         }
-        boolean isPlain = settings.getEnvVarOrUserProperty("docker.tls.verify", "").strip().matches("|0|(?i)false");
+        boolean isPlain = settings.getEnvVarOrUserProperty("docker.tls.verify", "")
+                .strip()
+                .matches("|0|(?i)false");
         Path certificates = docker.certificates(settings.getEnvVarOrUserProperty("docker.cert.path", ""));
         return Optional.of(EngineConnection.parse(host.strip(), isPlain ? null : certificates, source));
     }
@@ -90,14 +99,20 @@ public final class EngineChoice {
     private static Optional<EngineConnection> search() {
         CompletableFuture<TransportConfig> search = CompletableFuture.supplyAsync(
                 () -> DockerClientFactory.instance().getTransportConfig(),
-                task -> Thread.ofPlatform().daemon().name("nonet: find the engine").start(task));
+                task -> Thread.ofPlatform()
+                        .daemon()
+                        .name("nonet: find the engine")
+                        .start(task));
         try {
-            TransportConfig found = search.orTimeout(SEARCH.toSeconds(), TimeUnit.SECONDS).join();
-            return Optional.of(new EngineConnection(found.getDockerHost(), found.getSslConfig(), "found by Testcontainers"));
+            TransportConfig found =
+                    search.orTimeout(SEARCH.toSeconds(), TimeUnit.SECONDS).join();
+            return Optional.of(
+                    new EngineConnection(found.getDockerHost(), found.getSslConfig(), "found by Testcontainers"));
         } catch (CompletionException e) {
             if (e.getCause() instanceof TimeoutException) {
                 throw new EnvironmentUnusableException(
-                        "Testcontainers has looked for a Docker engine for " + SEARCH.toSeconds() + " s, and has got no answer.",
+                        "Testcontainers has looked for a Docker engine for " + SEARCH.toSeconds()
+                                + " s, and has got no answer.",
                         "Restart Docker, or name an engine in DOCKER_HOST.");
             }
             if (e.getCause() instanceof IllegalStateException) {

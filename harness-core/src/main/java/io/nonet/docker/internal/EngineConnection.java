@@ -1,43 +1,31 @@
 package io.nonet.docker.internal;
 
-import java.net.SocketTimeoutException;
-import io.nonet.cluster.internal.Waiting;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.SSLConfig;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Waiting;
 import java.io.IOException;
-import java.io.Reader;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.jspecify.annotations.Nullable;
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.dockerclient.TransportConfig;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.core.DefaultDockerClientConfig;
 import nonet.internal.com.github.dockerjava.core.DockerClientImpl;
 import nonet.internal.com.github.dockerjava.core.LocalDirectorySSLConfig;
+import org.jspecify.annotations.Nullable;
 
 /** The address of a container engine, and the clients that call it. {@link EngineChoice} finds the one of this process. */
 public final class EngineConnection {
@@ -50,7 +38,7 @@ public final class EngineConnection {
 
     private static final Set<String> SCHEMES = Set.of("unix", "tcp", "npipe");
     private static final List<String> TLS_FILES = List.of("ca.pem", "cert.pem", "key.pem");
-    
+
     /** An engine answers a ping at once, even while it is busy. One that does not is refused before a user begins to wonder. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(7);
 
@@ -69,7 +57,7 @@ public final class EngineConnection {
     final @Nullable SSLConfig tls;
     /** Where the address was found, such as {@code DOCKER_HOST} or {@code Docker context colima}. */
     final String source;
-    
+
     EngineConnection(URI host, @Nullable SSLConfig tls, String source) {
         this.host = host;
         this.tls = tls;

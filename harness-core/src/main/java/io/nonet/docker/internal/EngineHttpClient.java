@@ -85,7 +85,8 @@ record EngineHttpClient(
     private void requireProgress(Request request, Duration silent) {
         requireAnswer(host, tls);
         if (silent.compareTo(silence) >= 0) {
-            throw notAnswered(host, named(request), new SocketTimeoutException("nothing for " + silent.toSeconds() + " s"));
+            throw notAnswered(
+                    host, named(request), new SocketTimeoutException("nothing for " + silent.toSeconds() + " s"));
         }
     }
 
@@ -123,7 +124,7 @@ record EngineHttpClient(
                 : new EnvironmentUnusableException(
                         "The engine at " + host + " does not answer " + call + " (" + noAnswer + ").",
                         "Start it again (systemctl start docker, or dockerd); its log says why it stopped. The next launch then"
- + " removes what a test has left.",
+                                + " removes what a test has left.",
                         noAnswer);
     }
 

@@ -2,9 +2,6 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Subnet;
 import java.io.IOException;
@@ -19,6 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**

@@ -2,13 +2,6 @@ package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Capability;
-import nonet.internal.com.github.dockerjava.api.model.Container;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Gateways;
@@ -32,6 +25,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.Container;
 import org.apache.tools.tar.TarInputStream;
 
 /**

@@ -112,7 +112,9 @@ public final class HostImages implements AutoCloseable {
 
     /** What an image declares; empty if the engine does not have it. */
     public Optional<ImageConfig> config(ImageName name) {
-        return find(name).flatMap(image -> read("/images/" + image.name() + "/json")).map(json -> ImageConfig.of(json.path("Config")));
+        return find(name)
+                .flatMap(image -> read("/images/" + image.name() + "/json"))
+                .map(json -> ImageConfig.of(json.path("Config")));
     }
 
     private static Image image(String name, JsonNode json) {
@@ -176,7 +178,8 @@ public final class HostImages implements AutoCloseable {
     /** The error in an event of a pull or a build; empty for any other event. */
     static Optional<String> errorIn(JsonNode event) {
         return event.has("errorDetail") || event.has("error")
-                ? Optional.of(event.at("/errorDetail/message").asText(event.path("error").asText()))
+                ? Optional.of(event.at("/errorDetail/message")
+                        .asText(event.path("error").asText()))
                 : Optional.empty();
     }
 

@@ -1,8 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
-import nonet.internal.com.github.dockerjava.api.model.Network;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -27,6 +24,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
+import nonet.internal.com.github.dockerjava.api.model.Network;
 
 /**
  * The ports of the host on which the nodes of a kept cluster are published. Nonet chooses them and keeps them in a label, because the engine would

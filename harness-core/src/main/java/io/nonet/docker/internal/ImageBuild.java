@@ -1,24 +1,24 @@
 package io.nonet.docker.internal;
 
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.nonet.cluster.EnvironmentUnusableException;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.InputStream;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.github.dockerjava.transport.DockerHttpClient.Request;
-import com.github.dockerjava.transport.DockerHttpClient.Response;
-import java.net.URLEncoder;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Has the engine make one image from a tar archive. It uses the builder that every engine has in its API, as Testcontainers does, and so
@@ -36,7 +36,8 @@ record ImageBuild(DockerHttpClient engine, String name) {
      * @param context the archive with the Dockerfile and its files
      * @param steps is told each step that begins
      */
-    void build(Path context, Map<String, String> arguments, Map<String, String> labels, Consumer<String> steps) throws IOException {
+    void build(Path context, Map<String, String> arguments, Map<String, String> labels, Consumer<String> steps)
+            throws IOException {
         post(
                 "/build?forcerm=1&t=" + encoded(name) + "&buildargs=" + encoded(JSON.writeValueAsString(arguments))
                         + "&labels=" + encoded(JSON.writeValueAsString(labels)),
@@ -62,7 +63,8 @@ record ImageBuild(DockerHttpClient engine, String name) {
                 if (response.getStatusCode() != 200) {
                     throw failed(HostImages.message(response), "");
                 }
-                MappingIterator<JsonNode> events = JSON.readerFor(JsonNode.class).readValues(response.getBody());
+                MappingIterator<JsonNode> events =
+                        JSON.readerFor(JsonNode.class).readValues(response.getBody());
                 while (events.hasNextValue()) {
                     JsonNode event = events.nextValue();
                     HostImages.errorIn(event).ifPresent(error -> {
@@ -81,12 +83,17 @@ record ImageBuild(DockerHttpClient engine, String name) {
     }
 
     private EnvironmentUnusableException failed(String error, String output) {
-        List<String> lines = output.replaceAll("\\e\\[\\d*m", "").lines()
+        List<String> lines = output.replaceAll("\\e\\[\\d*m", "")
+                .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith(" --->"))
                 .toList();
-        String last = lines.stream().skip(Math.max(0, lines.size() - LAST_LINES)).map("\n    "::concat).collect(Collectors.joining());
+        String last = lines.stream()
+                .skip(Math.max(0, lines.size() - LAST_LINES))
+                .map("\n    "::concat)
+                .collect(Collectors.joining());
         return new EnvironmentUnusableException(
-                "The engine cannot build " + name + ": " + error.replaceFirst("(?s)The command '.*' returned", "a step has returned") + last,
+                "The engine cannot build " + name + ": "
+                        + error.replaceFirst("(?s)The command '.*' returned", "a step has returned") + last,
                 remedy(error + last));
     }
 

@@ -1,32 +1,33 @@
 package io.nonet.docker.internal;
 
-import io.nonet.image.internal.BuildProgress;
-import io.nonet.cluster.internal.CacheFolder;
-import java.util.stream.Collectors;
-import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
-import java.util.function.Consumer;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import static java.util.Objects.requireNonNull;
+
 import com.github.dockerjava.transport.DockerHttpClient;
-import java.time.Duration;
 import io.nonet.cluster.EnvironmentUnusableException;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import io.nonet.image.internal.ImageRecipe;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.cluster.internal.Parallel;
-import java.nio.file.Path;
+import io.nonet.cluster.internal.UnfinishedFile;
+import io.nonet.image.internal.BuildProgress;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.image.internal.Programs;
 import io.nonet.image.internal.RecipeFiles;
 import io.nonet.image.internal.Scripts;
-import java.util.stream.Stream;
 import io.nonet.image.internal.Trust;
-import io.nonet.cluster.internal.UnfinishedFile;
 import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import nonet.internal.com.github.dockerjava.api.model.PruneType;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Gives an engine Nonet's images. It takes the one that the engine has if that is up to date, else pulls it from the team's repository, and
@@ -74,7 +75,8 @@ final class ImageMaker {
             nameForTeam(recipe);
         } catch (DockerException e) {
             throw new EnvironmentUnusableException(
-                    "The engine cannot make " + recipe.name() + ": " + String.valueOf(e.getMessage()).strip(),
+                    "The engine cannot make " + recipe.name() + ": "
+                            + String.valueOf(e.getMessage()).strip(),
                     "Check the engine's log, and its free disk space.",
                     e);
         }
@@ -104,7 +106,8 @@ final class ImageMaker {
             throw new EnvironmentUnusableException(
                     "Cannot pull " + shared.get() + ": " + error.get(),
                     (cause.mayBeLogin()
-                                    ? "Run docker login " + shared.get().registry() + ", or put the login into DOCKER_AUTH_CONFIG."
+                                    ? "Run docker login " + shared.get().registry()
+                                            + ", or put the login into DOCKER_AUTH_CONFIG."
                                     : "Check that the engine reaches this registry, and has free disk space.")
                             + " Without " + REPOSITORY + ", Nonet builds the image here.");
         }
@@ -123,19 +126,23 @@ final class ImageMaker {
             image.ifPresent(found -> tag(found.name(), name));
             return image.isPresent()
                     ? Optional.empty()
-                    : Optional.of(Stream.concat(error.stream(), logins.problems().stream()).collect(Collectors.joining("; ")));
+                    : Optional.of(Stream.concat(error.stream(), logins.problems().stream())
+                            .collect(Collectors.joining("; ")));
         }
     }
 
     private void tag(String image, String name) {
         int colon = name.lastIndexOf(':');
-        engine.docker.tagImageCmd(image, name.substring(0, colon), name.substring(colon + 1)).exec();
+        engine.docker
+                .tagImageCmd(image, name.substring(0, colon), name.substring(colon + 1))
+                .exec();
     }
 
     /** Gives an image its name in the team's repository, so that {@code docker push} can put it there. */
     private void nameForTeam(ImageRecipe recipe) {
-        inRepository(recipe).ifPresent(shared -> MachineImage.upToDate(engine.docker, recipe)
-                .ifPresent(image -> tag(image, shared.toString())));
+        inRepository(recipe)
+                .ifPresent(shared ->
+                        MachineImage.upToDate(engine.docker, recipe).ifPresent(image -> tag(image, shared.toString())));
     }
 
     private Optional<ImageName> inRepository(ImageRecipe recipe) {
@@ -146,24 +153,28 @@ final class ImageMaker {
         ImageName name = ImageName.parse(repository)
                 .filter(parsed -> parsed.repository().equals(repository))
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        REPOSITORY + ": expected a repository in lower case without a tag, such as registry.example.com/team/nonet,"
+                        REPOSITORY
+                                + ": expected a repository in lower case without a tag, such as registry.example.com/team/nonet,"
                                 + " found '" + repository.replaceFirst("[^/]*:[^/]*@", "") + "'.",
                         "Correct it, or unset it."));
-        return Optional.of(new ImageName(name.repository(), Optional.of(recipe.sharedTag(engine.architecture())), Optional.empty()));
+        return Optional.of(new ImageName(
+                name.repository(), Optional.of(recipe.sharedTag(engine.architecture())), Optional.empty()));
     }
 
     private void buildOnce(ImageRecipe recipe) {
         Optional<ImageRecipe> machine = recipe.base().filter(base -> !base.isStep());
         machine.ifPresent(this::provide);
         Programs programs = new Programs(environment, trust, engine.architecture(), progress);
-        try (var _ = BuildLock.take(engine.docker, recipe, machine.map(this::reference).orElseGet(this::debian), progress)) {
+        try (var _ = BuildLock.take(
+                engine.docker, recipe, machine.map(this::reference).orElseGet(this::debian), progress)) {
             if (has(recipe)) {
                 return;
             }
             progress.say("making " + recipe.name() + ", which is needed only once for each engine");
             removeReplaced();
             build(recipe, programs);
-            inRepository(recipe).ifPresent(shared -> progress.say("to share it with your team, run: docker push " + shared));
+            inRepository(recipe)
+                    .ifPresent(shared -> progress.say("to share it with your team, run: docker push " + shared));
         }
     }
 
@@ -180,7 +191,11 @@ final class ImageMaker {
                 UnfinishedFile context = UnfinishedFile.in(CacheFolder.of(environment))) {
             recipe.pack(programs::file, new BufferedOutputStream(Files.newOutputStream(context.path())));
             new ImageBuild(http, recipe.name())
-                    .build(context.path(), arguments, Map.of(CHECKSUM, recipe.checksum(), NAME, recipe.name()), step::reached);
+                    .build(
+                            context.path(),
+                            arguments,
+                            Map.of(CHECKSUM, recipe.checksum(), NAME, recipe.name()),
+                            step::reached);
         } catch (IOException e) {
             throw CacheFolder.unwritable(e);
         }
@@ -194,7 +209,11 @@ final class ImageMaker {
     /** Removes the images that earlier builds have replaced. The one that this build replaces stays, since another version of Nonet may use it. */
     private void removeReplaced() {
         try {
-            engine.docker.pruneCmd(PruneType.IMAGES).withLabelFilter(CHECKSUM).withUntilFilter("24h").exec();
+            engine.docker
+                    .pruneCmd(PruneType.IMAGES)
+                    .withLabelFilter(CHECKSUM)
+                    .withUntilFilter("24h")
+                    .exec();
         } catch (ConflictException expected) {
             // The engine is doing that for somebody else.
         }
@@ -204,20 +223,26 @@ final class ImageMaker {
     private String debian() {
         String suite = RecipeFiles.version("DEBIAN_SUITE");
         String name = ImageRecipe.BASES + ":" + suite;
-        if (MachineImage.inspect(engine.docker, name).filter(image -> requireNonNull(image.getSize()) > 0).isPresent()) {
+        if (MachineImage.inspect(engine.docker, name)
+                .filter(image -> requireNonNull(image.getSize()) > 0)
+                .isPresent()) {
             return name;
         }
-        ImageName official = ImageName.parse(RecipeFiles.version("DEBIAN_IMAGE")).orElseThrow();
+        ImageName official =
+                ImageName.parse(RecipeFiles.version("DEBIAN_IMAGE")).orElseThrow();
         pullAs(official, name).ifPresent(error -> {
             String problem = "Cannot pull " + ImageMirror.of(official) + ": " + error;
             progress.say(problem);
-            Path archive = CacheFolder.of(environment).resolve("debian-" + suite + "-" + engine.architecture() + ".tar");
+            Path archive =
+                    CacheFolder.of(environment).resolve("debian-" + suite + "-" + engine.architecture() + ".tar");
             try (var _ = progress.begin("making Debian from its packages")) {
-                new Scripts(environment).supply(List.of("debian", suite, engine.architecture(), archive.toString()), progress::say);
+                new Scripts(environment)
+                        .supply(List.of("debian", suite, engine.architecture(), archive.toString()), progress::say);
             } catch (EnvironmentUnusableException e) {
                 throw new EnvironmentUnusableException(
                         problem + ". Nor can it be made here: " + e.problem(),
-                        "Try again, log in to the registry, or name a mirror in TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX. Or: " + e.remedy(),
+                        "Try again, log in to the registry, or name a mirror in TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX. Or: "
+                                + e.remedy(),
                         e);
             }
             try (DockerHttpClient http = engine.connection.http(SILENCE)) {

@@ -15,8 +15,10 @@ final class ImageMirror {
         return mirrored.equals(given.asCanonicalNameString())
                 ? name
                 : ImageName.parse(mirrored)
-                        .orElseThrow(() -> new EnvironmentUnusableException(
-                                "Your settings for Testcontainers turn " + name + " into " + mirrored + ", which is not the name of an image.",
-                                "Correct TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX or hub.image.name.prefix; a prefix ends with a slash."));
+                        .orElseThrow(
+                                () -> new EnvironmentUnusableException(
+                                        "Your settings for Testcontainers turn " + name + " into " + mirrored
+                                                + ", which is not the name of an image.",
+                                        "Correct TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX or hub.image.name.prefix; a prefix ends with a slash."));
     }
 }

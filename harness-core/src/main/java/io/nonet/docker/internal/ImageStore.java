@@ -4,8 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
@@ -23,6 +21,8 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 
 /**
  * The images that are unpacked on this computer. Each project has a {@link StoreVolume} that outlives its clusters, and that only their

@@ -1,26 +1,28 @@
 package io.nonet.docker.internal;
 
-import java.util.stream.Collectors;
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.cluster.internal.Sha256;
+import io.nonet.cluster.internal.UnfinishedFile;
+import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.VerbatimFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.api.exception.DockerClientException;
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import io.nonet.topology.Driver;
-import java.nio.file.Files;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import java.io.IOException;
-import nonet.internal.com.github.dockerjava.api.model.Info;
-import java.util.List;
-import io.nonet.topology.NodeSpec;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.nonet.cluster.internal.Sha256;
-import java.util.stream.Stream;
-import io.nonet.topology.Topology;
-import io.nonet.cluster.internal.UnfinishedFile;
-import io.nonet.topology.internal.VerbatimFiles;
 import nonet.internal.com.github.dockerjava.api.model.Capability;
-import static java.util.Objects.requireNonNull;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Info;
+
 /**
  * Tries in a temporary container whether the engine's kernel takes a node's rules for the packet filter, and has overlayfs. That works
  * wherever the engine runs. A success is remembered in the user's cache, until the engine, its kernel or the image changes.
@@ -85,7 +87,8 @@ record KernelProbe(DockerClient docker, Info engine, String image, Path cache) {
         return List.of(
                 Requirement.met(
                         Preflight.KERNEL,
-                        engine.getKernelVersion() + " takes a node's rules" + (needsOverlay ? ", and has overlayfs" : "")),
+                        engine.getKernelVersion() + " takes a node's rules"
+                                + (needsOverlay ? ", and has overlayfs" : "")),
                 Requirement.met(Preflight.CAPABILITIES, "granted to a container"));
     }
 
@@ -93,19 +96,25 @@ record KernelProbe(DockerClient docker, Info engine, String image, Path cache) {
         HostConfig host = Unconfined.host(needed.toArray(Capability[]::new)).withNetworkMode("none");
         // A client of the default topology has each kind of rule that any node has.
         Topology usual = Topology.nineNodes();
-        String rules = VerbatimFiles.asLaunched(usual).packetFilter(usual.nomadClients().getFirst()) + OF_FAULTS;
+        String rules = VerbatimFiles.asLaunched(usual)
+                        .packetFilter(usual.nomadClients().getFirst())
+                + OF_FAULTS;
         try (TemporaryContainer container = TemporaryContainer.create(
                 docker,
                 image,
-                settings -> settings.withEntrypoint("sh", "-c", SCRIPT, rules, Boolean.toString(needsOverlay)).withHostConfig(host))) {
+                settings -> settings.withEntrypoint("sh", "-c", SCRIPT, rules, Boolean.toString(needsOverlay))
+                        .withHostConfig(host))) {
             int exitCode = container.run(SECONDS);
-            return exitCode == 0 ? Optional.empty() : Optional.of(lacking(exitCode, ContainerOutput.log(docker, container.id())));
+            return exitCode == 0
+                    ? Optional.empty()
+                    : Optional.of(lacking(exitCode, ContainerOutput.log(docker, container.id())));
         } catch (DockerException | DockerClientException e) {
-            return Optional.of(Requirement.missing(
-                    Preflight.CAPABILITIES,
-                    "The engine cannot run a container with the capabilities that nodes need, " + needed + ": "
-                            + String.valueOf(e.getMessage()).strip(),
-                    "Use an engine that can grant them. One that runs in a container, such as docker:dind, must be privileged."));
+            return Optional.of(
+                    Requirement.missing(
+                            Preflight.CAPABILITIES,
+                            "The engine cannot run a container with the capabilities that nodes need, " + needed + ": "
+                                    + String.valueOf(e.getMessage()).strip(),
+                            "Use an engine that can grant them. One that runs in a container, such as docker:dind, must be privileged."));
         }
     }
 

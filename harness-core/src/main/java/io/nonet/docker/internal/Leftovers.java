@@ -2,9 +2,6 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Container;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
@@ -22,6 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Container;
 import org.testcontainers.utility.PathUtils;
 
 /**

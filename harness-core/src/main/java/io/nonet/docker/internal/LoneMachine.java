@@ -1,8 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Capability;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -22,6 +19,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 
 /**
  * A container of the machine image without a network, in which no agent runs. It is for the agents' commands, such as the one that parses a

@@ -2,18 +2,6 @@ package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Bind;
-import nonet.internal.com.github.dockerjava.api.model.Capability;
-import nonet.internal.com.github.dockerjava.api.model.ExposedPort;
-import nonet.internal.com.github.dockerjava.api.model.Frame;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.LogConfig;
-import nonet.internal.com.github.dockerjava.api.model.PortBinding;
-import nonet.internal.com.github.dockerjava.api.model.Ports;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.FileArchive;
@@ -42,6 +30,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Bind;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.ExposedPort;
+import nonet.internal.com.github.dockerjava.api.model.Frame;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.LogConfig;
+import nonet.internal.com.github.dockerjava.api.model.PortBinding;
+import nonet.internal.com.github.dockerjava.api.model.Ports;
 
 /**
  * The container that a node is: its capabilities, its published ports, its volume, and how it gets its files.
@@ -79,7 +79,8 @@ record MachineContainer(
 
     /** @param withheld the capabilities that the engine cannot grant */
     void create(List<String> withheld) {
-        try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.reference(docker, topology.versions(node)))) {
+        try (CreateContainerCmd create =
+                docker.createContainerCmd(MachineImage.reference(docker, topology.versions(node)))) {
             volumes()
                     .keySet()
                     .forEach(volume -> docker.createVolumeCmd()

@@ -1,48 +1,35 @@
 package io.nonet.docker.internal;
 
-import java.util.Comparator;
-import io.nonet.image.internal.ImageRecipe;
-import nonet.internal.com.github.dockerjava.api.model.ContainerConfig;
-import nonet.internal.com.github.dockerjava.api.command.InspectImageResponse;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.model.Image;
-import io.nonet.client.internal.InterruptWatch;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Owner;
-import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.UnfinishedFile;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectImageResponse;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.ContainerConfig;
+import nonet.internal.com.github.dockerjava.api.model.Image;
 import org.apache.tools.tar.TarInputStream;
-import org.testcontainers.utility.PathUtils;
 
 /**
  * Finds the images of the machines' containers on an engine, and copies files out of images. Its tag has the agents' versions, and the
@@ -68,7 +55,8 @@ final class MachineImage {
 
     /** The name or the id of the image that was built by this recipe; empty if the engine has none. */
     static Optional<String> upToDate(DockerClient docker, ImageRecipe recipe) {
-        return inspect(docker, recipe.name()).flatMap(named -> isOf(recipe, named) ? Optional.of(recipe.name()) : replaced(docker, recipe));
+        return inspect(docker, recipe.name())
+                .flatMap(named -> isOf(recipe, named) ? Optional.of(recipe.name()) : replaced(docker, recipe));
     }
 
     private static boolean isOf(ImageRecipe recipe, InspectImageResponse image) {
@@ -83,9 +71,11 @@ final class MachineImage {
         if (!recipe.name().startsWith(REPOSITORY)) {
             return Optional.empty();
         }
-        return docker.listImagesCmd()
+        return docker
+                .listImagesCmd()
                 .withLabelFilter(Map.of(ImageMaker.CHECKSUM, recipe.checksum(), ImageMaker.NAME, recipe.name()))
-                .exec().stream()
+                .exec()
+                .stream()
                 // Somebody's own image on top of it has these labels, too.
                 .filter(image -> Stream.ofNullable(image.getRepoTags())
                         .flatMap(Arrays::stream)

@@ -1,18 +1,9 @@
 package io.nonet.docker.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.DockerClientException;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.Info;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Agent;
-import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
@@ -20,7 +11,6 @@ import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.LinuxCapabilities;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +23,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Info;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +103,9 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
         all.put(IMAGE, image);
         ofEngine(topology, engine).forEach(requirement -> all.put(requirement.subject(), requirement));
         if (all.values().stream().anyMatch(requirement -> requirement.state() == Requirement.State.MISSING)) {
-            all.put(KERNEL, Requirement.unknown(KERNEL, "not checked: that takes the image, and an engine that can run it"));
+            all.put(
+                    KERNEL,
+                    Requirement.unknown(KERNEL, "not checked: that takes the image, and an engine that can run it"));
         } else {
             new KernelProbe(docker, engine, image.found(), cache)
                     .check(topology, trustsCache)
@@ -133,7 +128,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
         }
         Stream<Requirement> ofHost = engineProcess()
                 .map(process -> Stream.of(capabilities(topology, process), diskSpace(engine)))
-                .orElseGet(() -> Stream.of(CAPABILITIES, DISK).map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
+                .orElseGet(() ->
+                        Stream.of(CAPABILITIES, DISK).map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
         return Stream.of(Stream.of(type, controlGroups(engine, hasClients)), ofHost, neighbours(topology).stream())
                 .flatMap(part -> part)
                 .toList();
@@ -142,7 +138,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
     /** @param system that of the engine's containers */
     static void requireLinux(@Nullable String system) {
         if ("windows".equals(system)) {
-            throw new EnvironmentUnusableException("The engine runs Windows containers.", "Switch it to Linux containers.");
+            throw new EnvironmentUnusableException(
+                    "The engine runs Windows containers.", "Switch it to Linux containers.");
         }
     }
 
@@ -217,8 +214,6 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
                         + VersionFacts.LOSES_DEVICES.behaviour() + "; fixed in 1.4.11, 1.5.7 and 1.6.0.")
                 : List.of();
     }
-
-    
 
     private Info info() {
         try {

@@ -1,13 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
-import nonet.internal.com.github.dockerjava.api.model.Capability;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.LogConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.stream.internal.Streams;
 import java.io.IOException;
@@ -18,6 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
+import nonet.internal.com.github.dockerjava.api.model.Capability;
+import nonet.internal.com.github.dockerjava.api.model.LogConfig;
 import org.jspecify.annotations.Nullable;
 
 /**

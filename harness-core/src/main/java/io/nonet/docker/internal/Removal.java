@@ -1,13 +1,13 @@
 package io.nonet.docker.internal;
 
-import org.awaitility.core.ConditionTimeoutException;
-import java.time.Duration;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Waiting;
+import java.time.Duration;
 import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import io.nonet.cluster.EnvironmentUnusableException;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Removes Docker containers and other resources, and tolerates that another process removes them at the same time. */
 public final class Removal {
@@ -33,11 +33,13 @@ public final class Removal {
 
     /** Before Docker 29.10.1, a network may have "active endpoints" for a moment after its last container is gone. */
     static void ofNetwork(DockerClient docker, String network) {
-        Runnable removal = () -> ifPresent(() -> docker.removeNetworkCmd(network).exec());
+        Runnable removal =
+                () -> ifPresent(() -> docker.removeNetworkCmd(network).exec());
         try {
             Waiting.uninterruptibly(() -> Waiting.await("the removal of a network")
                     .atMost(ENDPOINTS)
-                    .ignoreExceptionsMatching(refusal -> String.valueOf(refusal.getMessage()).contains("active endpoints"))
+                    .ignoreExceptionsMatching(
+                            refusal -> String.valueOf(refusal.getMessage()).contains("active endpoints"))
                     .untilAsserted(removal::run));
         } catch (ConditionTimeoutException e) {
             // Throws the engine's answer.

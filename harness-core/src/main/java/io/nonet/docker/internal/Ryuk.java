@@ -1,19 +1,9 @@
 package io.nonet.docker.internal;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.model.Bind;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import nonet.internal.com.github.dockerjava.api.model.Info;
-import nonet.internal.com.github.dockerjava.api.model.Volume;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Waiting;
@@ -28,12 +18,18 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.model.Bind;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
+import nonet.internal.com.github.dockerjava.api.model.Info;
+import nonet.internal.com.github.dockerjava.api.model.Volume;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
-import org.testcontainers.utility.DockerImageName;
-import org.testcontainers.utility.ImageNameSubstitutor;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
@@ -47,7 +43,8 @@ final class Ryuk {
     private static final String SOCKET_OVERRIDE = "TESTCONTAINERS_DOCKER_SOCKET_OVERRIDE";
     private static final String USUAL_SOCKET = "/var/run/docker.sock";
     /** The image, as in {@code RyukContainer} of Testcontainers 2.0.5. */
-    private static final ImageName IMAGE = ImageName.parse("testcontainers/ryuk:0.14.0").orElseThrow();
+    private static final ImageName IMAGE =
+            ImageName.parse("testcontainers/ryuk:0.14.0").orElseThrow();
 
     private static final int PORT = 8080;
     /** The time limit for pulling the image of about 10 MB, and again for Ryuk's start, which takes a second. */
@@ -149,7 +146,12 @@ final class Ryuk {
         try (HostImages images = new HostImages(engine.connection.http(LIMIT), Optional.empty())) {
             return images.find(ImageMirror.of(IMAGE))
                     .or(() -> {
-                        images.pull(IMAGE, new RegistryLogins(IMAGE).addUsers(System.getenv()).found(), _ -> {})
+                        images.pull(
+                                        IMAGE,
+                                        new RegistryLogins(IMAGE)
+                                                .addUsers(System.getenv())
+                                                .found(),
+                                        _ -> {})
                                 .ifPresent(error -> {
                                     throw notStarted("cannot pull " + ImageMirror.of(IMAGE) + ": " + error, null);
                                 });

@@ -2,12 +2,6 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -33,6 +27,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.exception.NotModifiedException;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import org.apache.tools.tar.TarInputStream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
@@ -127,7 +127,8 @@ public final class SideContainer implements AutoCloseable {
                 "table inet nonet { chain out { type filter hook output priority 0; ct direction reply accept; ip daddr { 127.0.0.1, "
                         + nodes + " } accept; reject; }; }"));
         confined.addAll(command);
-        var host = Unconfined.forSignals().withCapAdd(nonet.internal.com.github.dockerjava.api.model.Capability.NET_ADMIN);
+        var host =
+                Unconfined.forSignals().withCapAdd(nonet.internal.com.github.dockerjava.api.model.Capability.NET_ADMIN);
         return start(
                 cluster, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
     }
@@ -152,7 +153,9 @@ public final class SideContainer implements AutoCloseable {
         try (CreateContainerCmd create = docker.createContainerCmd(image)) {
             removeLeftover(docker, cluster, fullName);
             // The stop signal of the machine image is for a machine's init process.
-            create.withName(fullName).withStopSignal("SIGTERM").withLabels(Ryuk.watching(Map.of(Labels.CLUSTER, cluster)));
+            create.withName(fullName)
+                    .withStopSignal("SIGTERM")
+                    .withLabels(Ryuk.watching(Map.of(Labels.CLUSTER, cluster)));
             settings.accept(create);
             return new SideContainer(docker, fullName, create.exec().getId());
         } catch (DockerException e) {

@@ -2,13 +2,6 @@ package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
-import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import nonet.internal.com.github.dockerjava.api.model.Bind;
-import nonet.internal.com.github.dockerjava.api.model.Container;
-import nonet.internal.com.github.dockerjava.api.model.ContainerMount;
 import io.nonet.cluster.internal.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +15,13 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
+import nonet.internal.com.github.dockerjava.api.exception.DockerException;
+import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
+import nonet.internal.com.github.dockerjava.api.model.Bind;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.ContainerMount;
 
 /** The Docker volume in which the {@link ImageStore} keeps one project's unpacked images. */
 public record StoreVolume(String name) {

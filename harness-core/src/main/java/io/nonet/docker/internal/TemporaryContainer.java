@@ -2,15 +2,15 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
-import nonet.internal.com.github.dockerjava.api.command.WaitContainerResultCallback;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ShutdownHook;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
+import nonet.internal.com.github.dockerjava.api.command.WaitContainerResultCallback;
+import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import org.jspecify.annotations.Nullable;
 
 /** A short-lived helper container without a network. It is removed when this is closed or the process ends. */

@@ -1,8 +1,8 @@
 package io.nonet.docker.internal;
 
+import java.util.List;
 import nonet.internal.com.github.dockerjava.api.model.Capability;
 import nonet.internal.com.github.dockerjava.api.model.HostConfig;
-import java.util.List;
 
 /** The Docker settings with which a container can use its Linux capabilities as freely as root on a real machine. */
 public final class Unconfined {

@@ -1,18 +1,12 @@
 package io.nonet.docker.internal;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.image.internal.ImageRecipe;
 import io.nonet.image.internal.Program;
-import nonet.internal.com.github.dockerjava.api.command.InspectImageResponse;
-import static java.util.Objects.requireNonNull;
-
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
-import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.internal.VaultServer;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.command.InspectImageResponse;
 
 /** The image that has only Vault's program. */
 record VaultImage(String version) {

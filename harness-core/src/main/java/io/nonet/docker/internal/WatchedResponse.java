@@ -1,17 +1,17 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.time.Duration;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Ticker;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.nonet.cluster.internal.Ticker;
-import com.github.dockerjava.transport.DockerHttpClient.Response;
-import java.io.FilterInputStream;
 
 /** An answer of the engine whose reader does not wait for ever if the engine stalls in the middle of it, as in a pull or a build. */
 final class WatchedResponse implements Response {

@@ -1,9 +1,10 @@
 package io.nonet.image.internal;
 
+import io.nonet.cluster.internal.Ticker;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.time.Duration;
-import io.nonet.cluster.internal.Ticker;
+
 /** Tells the user what goes on while an image is made. Thread-safe. */
 public final class BuildProgress {
     private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -37,7 +38,8 @@ public final class BuildProgress {
         private Step(String what) {
             ticker = new Ticker(
                     INTERVAL,
-                    () -> say("still " + what + " (" + reminders.incrementAndGet() * INTERVAL.toSeconds() + " s" + state + ")"));
+                    () -> say("still " + what + " (" + reminders.incrementAndGet() * INTERVAL.toSeconds() + " s" + state
+                            + ")"));
         }
 
         /** Sets what the next reminder says of how far it has come. */

@@ -1,19 +1,19 @@
 package io.nonet.image.internal;
 
-import java.util.EnumMap;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.apache.tools.tar.TarEntry;
-import org.apache.tools.tar.TarInputStream;
-import io.nonet.cluster.internal.UnfinishedFile;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.UnfinishedFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.apache.tools.tar.TarEntry;
+import org.apache.tools.tar.TarInputStream;
 
 /** Downloads the programs for one architecture, each in the way of its publisher, and checks them. One thread may use each publisher. */
 final class Downloads {
@@ -30,7 +30,8 @@ final class Downloads {
         this.trust = trust;
         this.architecture = architecture;
         this.target = target;
-        Stream.of(Publisher.values()).forEach(publisher -> sites.put(publisher, new ReleaseSite(publisher, environment)));
+        Stream.of(Publisher.values())
+                .forEach(publisher -> sites.put(publisher, new ReleaseSite(publisher, environment)));
     }
 
     /**
@@ -45,7 +46,8 @@ final class Downloads {
         String version = program.version();
         String folder = "v" + version + "/";
         switch (publisher) {
-            case HASHICORP -> hashicorp.download(program.name(), version, "linux_" + architecture, target.apply(program));
+            case HASHICORP ->
+                hashicorp.download(program.name(), version, "linux_" + architecture, target.apply(program));
             case TOXIPROXY -> {
                 String file = folder + program.name() + "-linux-" + architecture;
                 save(site, file, pinned(file), program);
@@ -54,7 +56,8 @@ final class Downloads {
                 String archive = folder + "cni-plugins-linux-" + architecture + "-v" + version + ".tgz";
                 save(site, archive, pinned(archive), program);
             }
-            // Fabio signs its lists, too. But its build of 1.6.3 does not say with which key, and an earlier release was
+            // Fabio signs its lists, too. But its build of 1.6.3 does not say with which key, and an earlier release
+            // was
             // signed with an unpublished one (Fabio's issue 608).
             case FABIO -> {
                 String file = "fabio-" + version + "-linux_" + architecture;

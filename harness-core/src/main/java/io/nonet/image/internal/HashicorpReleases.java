@@ -1,20 +1,20 @@
 package io.nonet.image.internal;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import io.nonet.cluster.internal.UnfinishedFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.UnfinishedFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SignatureException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -90,10 +90,11 @@ public final class HashicorpReleases {
     public List<String> versions(String program) {
         String index = program + "/index.json";
         try {
-            return new ObjectMapper().readTree(site.read(index)).path("versions").properties().stream()
-                    .map(Map.Entry::getKey)
-                    .filter(Program.VERSION.asMatchPredicate())
-                    .toList();
+            return new ObjectMapper()
+                    .readTree(site.read(index)).path("versions").properties().stream()
+                            .map(Map.Entry::getKey)
+                            .filter(Program.VERSION.asMatchPredicate())
+                            .toList();
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
                     "Cannot read " + site.shown(index) + ": " + e.getMessage(),

@@ -1,24 +1,24 @@
 package io.nonet.image.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.nonet.cluster.internal.Sha256;
 import io.nonet.topology.Agent;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.util.function.Function;
+import io.nonet.topology.Versions;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import io.nonet.cluster.internal.Sha256;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tools.tar.TarEntry;
 import org.apache.tools.tar.TarOutputStream;
-import java.util.TreeMap;
-import io.nonet.topology.Versions;
-import static java.util.stream.Collectors.joining;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * How one of Nonet's images is made: a Dockerfile, and the files and programs that it copies.
@@ -50,8 +50,8 @@ public record ImageRecipe(
     /** These come on top of the machine's packages, which a fake droplet cannot install: it has no way out of its network. */
     private static final String DROPLET_PACKAGES = "openssh-server,busybox";
 
-    private static final String OF_DEBIAN = checksum(
-            RecipeFiles.version("DEBIAN_SUITE") + " " + RecipeFiles.version("DEBIAN_IMAGE"), "packages/");
+    private static final String OF_DEBIAN =
+            checksum(RecipeFiles.version("DEBIAN_SUITE") + " " + RecipeFiles.version("DEBIAN_IMAGE"), "packages/");
     private static final String OF_MACHINE =
             checksum(OF_DEBIAN + " " + MACHINE_PACKAGES, "Dockerfile", "versions.env", "rootfs/", "go/");
 
@@ -114,7 +114,12 @@ public record ImageRecipe(
 
     private static ImageRecipe onMachine(String name, String steps, Map<String, Program> programs) {
         return new ImageRecipe(
-                name, OF_MACHINE, Optional.of(machine()), Map.of(), dockerfile("ARG BASE\nFROM ${BASE}\n" + steps), programs);
+                name,
+                OF_MACHINE,
+                Optional.of(machine()),
+                Map.of(),
+                dockerfile("ARG BASE\nFROM ${BASE}\n" + steps),
+                programs);
     }
 
     /** An image with only Vault's program, which a launch copies to one node. So its version says all about it. */
@@ -145,13 +150,19 @@ public record ImageRecipe(
 
     /** Debian with an SSH server, which stands in for a cloud's machine. */
     public static ImageRecipe droplet() {
-        ImageRecipe base = packages("droplet", MACHINE_PACKAGES + "," + DROPLET_PACKAGES, Optional.of(machinePackages()));
+        ImageRecipe base =
+                packages("droplet", MACHINE_PACKAGES + "," + DROPLET_PACKAGES, Optional.of(machinePackages()));
         return ofFolder("droplet", OF_DEBIAN + " " + MACHINE_PACKAGES + " " + DROPLET_PACKAGES, Optional.of(base));
     }
 
     private static ImageRecipe ofFolder(String folder, String otherSources, Optional<ImageRecipe> base) {
         return new ImageRecipe(
-                "nonet/" + folder + ":latest", checksum(otherSources, folder + "/"), base, Map.of(), filesIn(folder), Map.of());
+                "nonet/" + folder + ":latest",
+                checksum(otherSources, folder + "/"),
+                base,
+                Map.of(),
+                filesIn(folder),
+                Map.of());
     }
 
     private static ImageRecipe machinePackages() {
@@ -193,7 +204,8 @@ public record ImageRecipe(
 
     /** Its tag in a team's repository, which has the images of all recipes and architectures side by side. */
     public String sharedTag(String architecture) {
-        String own = name.substring(name.indexOf('/') + 1).replace(":latest", "").replace(':', '-');
+        String own =
+                name.substring(name.indexOf('/') + 1).replace(":latest", "").replace(':', '-');
         return own + "-" + checksum + "-" + architecture;
     }
 

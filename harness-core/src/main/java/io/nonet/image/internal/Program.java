@@ -1,9 +1,10 @@
 package io.nonet.image.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import java.util.Optional;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
+
 /**
  * A program that goes into an image.
  *
@@ -38,7 +39,8 @@ public record Program(String name, String version, Optional<Path> own) {
         }
         if (!VERSION.matcher(version).matches()) {
             throw new EnvironmentUnusableException(
-                    name + ": expected a version such as 1.14.3, found " + version + ".", "Choose a version of that form.");
+                    name + ": expected a version such as 1.14.3, found " + version + ".",
+                    "Choose a version of that form.");
         }
         return version;
     }
@@ -54,7 +56,8 @@ public record Program(String name, String version, Optional<Path> own) {
 
     /** Whether a module in {@code images/go} builds this version. */
     boolean hasSource() {
-        Pattern required = Pattern.compile("(?m)^require github.com/hashicorp/" + name + " v" + Pattern.quote(version) + "$");
+        Pattern required =
+                Pattern.compile("(?m)^require github.com/hashicorp/" + name + " v" + Pattern.quote(version) + "$");
         return RecipeFiles.startingWith("go/").keySet().stream()
                 .filter(path -> path.endsWith("/go.mod"))
                 .anyMatch(module -> required.matcher(RecipeFiles.text(module)).find());

@@ -1,17 +1,18 @@
 package io.nonet.image.internal;
 
-import io.nonet.cluster.internal.CacheFolder;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
 import io.nonet.cluster.EnvironmentUnusableException;
-import java.nio.file.Files;
+import io.nonet.cluster.internal.CacheFolder;
+import io.nonet.cluster.internal.Parallel;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.nonet.cluster.internal.Parallel;
-import java.nio.file.Path;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
 /**
  * The programs for the images of one architecture. They are kept in the user's cache, so an interrupted build goes on where it stopped.
  *
@@ -94,7 +95,12 @@ public final class Programs {
         progress.say(problem);
         try (var _ = progress.begin("making " + program + " in another way")) {
             scripts.supply(
-                    List.of("program", program.name(), program.version(), architecture, file(program).toString()),
+                    List.of(
+                            "program",
+                            program.name(),
+                            program.version(),
+                            architecture,
+                            file(program).toString()),
                     progress::say);
         } catch (EnvironmentUnusableException e) {
             throw new EnvironmentUnusableException(

@@ -1,12 +1,13 @@
 package io.nonet.image.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.net.URI;
-import java.net.URISyntaxException;
+
 /** A site from which programs are downloaded. */
 public enum Publisher {
     HASHICORP("NONET_HASHICORP_URL", "https://releases.hashicorp.com", "consul", "nomad", "vault", "consul-template"),

@@ -1,27 +1,27 @@
 package io.nonet.image.internal;
 
-import io.nonet.cluster.internal.CacheFolder;
-import io.nonet.client.internal.Download;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import io.nonet.client.internal.Proxies;
-import io.nonet.cluster.internal.Sha256;
-import java.nio.file.StandardCopyOption;
-import java.net.URI;
-import io.nonet.cluster.internal.UnfinishedFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.client.internal.Download;
+import io.nonet.client.internal.Proxies;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.CacheFolder;
+import io.nonet.cluster.internal.Sha256;
+import io.nonet.cluster.internal.UnfinishedFile;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.UnknownHostException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Downloads the files of one publisher. Its methods throw an {@link IOException} if a file is not to be had, so that the caller can get it
@@ -104,7 +104,9 @@ final class ReleaseSite {
 
     EnvironmentUnusableException distrusted(String problem) {
         return new EnvironmentUnusableException(
-                problem, "Try again. If it stays so, do not trust this site, and set " + publisher.variable + " to another mirror.");
+                problem,
+                "Try again. If it stays so, do not trust this site, and set " + publisher.variable
+                        + " to another mirror.");
     }
 
     private <T> T download(String path, Content<T> reader) throws IOException {

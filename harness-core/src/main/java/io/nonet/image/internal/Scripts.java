@@ -1,20 +1,21 @@
 package io.nonet.image.internal;
 
-import java.io.BufferedReader;
-import java.util.Comparator;
-import java.util.function.Consumer;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.nonet.client.internal.InterruptWatch;
-import java.util.List;
-import java.util.Map;
-import io.nonet.cluster.internal.Owner;
-import java.nio.file.Path;
-import io.nonet.cluster.internal.ShutdownHook;
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+
+import io.nonet.client.internal.InterruptWatch;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.ShutdownHook;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs the scripts of the folder {@code images}, which need Bash. They are only for a host that lacks something: a running engine, a registry

@@ -1,25 +1,25 @@
 package io.nonet.client.internal;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.Base64;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.net.InetAddress;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Map;
-import mockwebserver3.MockResponse;
-import mockwebserver3.MockWebServer;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import mockwebserver3.MockResponse;
+import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Isolated("It sets the JVM's proxy")
 class ProxiesTest {
@@ -27,7 +27,8 @@ class ProxiesTest {
 
     @AfterEach
     void clearTheSettingsOfTheJvm() {
-        List.of("proxyHost", "proxyPort", "proxyUser", "proxyPassword").forEach(name -> System.clearProperty("https." + name));
+        List.of("proxyHost", "proxyPort", "proxyUser", "proxyPassword")
+                .forEach(name -> System.clearProperty("https." + name));
     }
 
     @ParameterizedTest
@@ -43,9 +44,19 @@ class ProxiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"*, false", "'localhost, .example.com', false", "example.com, false", "RELEASES.example.com, false", "ample.com, true", "',', true"})
+    @CsvSource({
+        "*, false",
+        "'localhost, .example.com', false",
+        "example.com, false",
+        "RELEASES.example.com, false",
+        "ample.com, true",
+        "',', true"
+    })
     void leavesOutTheHostsOfNoProxy(String exempt, boolean isProxied) {
-        assertThat(new Proxies(Map.of("https_proxy", "proxy:3128", "NO_PROXY", exempt)).of(SITE).isPresent()).isEqualTo(isProxied);
+        assertThat(new Proxies(Map.of("https_proxy", "proxy:3128", "NO_PROXY", exempt))
+                        .of(SITE)
+                        .isPresent())
+                .isEqualTo(isProxied);
     }
 
     @Test
@@ -55,7 +66,10 @@ class ProxiesTest {
         System.setProperty("https.proxyUser", "me");
         System.setProperty("https.proxyPassword", "a b@c");
 
-        assertThat(new Proxies(Map.of("https_proxy", "proxy:3128")).of(SITE).orElseThrow()).hasHost("jvm").hasPort(8080).hasUserInfo("me:a b@c");
+        assertThat(new Proxies(Map.of("https_proxy", "proxy:3128")).of(SITE).orElseThrow())
+                .hasHost("jvm")
+                .hasPort(8080)
+                .hasUserInfo("me:a b@c");
     }
 
     @Test
@@ -69,7 +83,10 @@ class ProxiesTest {
     @Test
     void aDownloadLogsInToItsProxy() throws Exception {
         try (MockWebServer proxy = new MockWebServer()) {
-            proxy.enqueue(new MockResponse.Builder().code(407).addHeader("Proxy-Authenticate", "Basic").build());
+            proxy.enqueue(new MockResponse.Builder()
+                    .code(407)
+                    .addHeader("Proxy-Authenticate", "Basic")
+                    .build());
             proxy.enqueue(new MockResponse.Builder().body("program").build());
             proxy.start(InetAddress.getLoopbackAddress(), 0);
             Proxies proxies = new Proxies(Map.of("http_proxy", "http://me:p%40ss@127.0.0.1:" + proxy.getPort()));

@@ -1,6 +1,5 @@
 package io.nonet.cluster.testing;
 
-import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -12,6 +11,7 @@ import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 
@@ -37,8 +37,9 @@ public final class FakePublisher {
             throw new IllegalStateException(e);
         }
         RSAPublicKey rsa = (RSAPublicKey) pair.getPublic();
-        publicKey =
-                packet(6, join(bytes(4), seconds(CREATED), bytes(1), number(rsa.getModulus()), number(rsa.getPublicExponent())));
+        publicKey = packet(
+                6,
+                join(bytes(4), seconds(CREATED), bytes(1), number(rsa.getModulus()), number(rsa.getPublicExponent())));
     }
 
     /** The public key in ASCII armor, with a signature of its own that lets it sign. */
@@ -48,7 +49,9 @@ public final class FakePublisher {
 
     /** @param lifetime zero for a key that does not expire */
     public String key(boolean maySign, Duration lifetime) {
-        byte[] fields = join(bytes(2, 27, maySign ? 3 : 1), lifetime.isZero() ? bytes() : join(bytes(5, 9), seconds(lifetime.toSeconds())));
+        byte[] fields = join(
+                bytes(2, 27, maySign ? 3 : 1),
+                lifetime.isZero() ? bytes() : join(bytes(5, 9), seconds(lifetime.toSeconds())));
         byte[] certified = join(publicKey, signature(0x1f, Duration.ZERO, fields, publicKey));
         return "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n"
                 + Base64.getMimeEncoder(64, "\n".getBytes(UTF_8)).encodeToString(certified)
@@ -72,7 +75,8 @@ public final class FakePublisher {
     private byte[] signature(int type, Duration later, byte[] moreFields, byte[] content) {
         try {
             byte[] fingerprint = MessageDigest.getInstance("SHA-1").digest(publicKey);
-            byte[] fields = join(bytes(5, 2), seconds(CREATED + later.toSeconds()), bytes(22, 33, 4), fingerprint, moreFields);
+            byte[] fields =
+                    join(bytes(5, 2), seconds(CREATED + later.toSeconds()), bytes(22, 33, 4), fingerprint, moreFields);
             byte[] hashed = join(bytes(4, type, 1, 8, 0, fields.length), fields);
             byte[] signed = join(content, hashed, bytes(4, 0xff, 0, 0, 0, hashed.length));
             Signature signature = Signature.getInstance("SHA256withRSA");

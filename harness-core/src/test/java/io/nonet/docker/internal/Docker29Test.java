@@ -1,17 +1,16 @@
 package io.nonet.docker.internal;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Docker 29 and Ubuntu 26.04 do differently, as their sources tell it. */
 class Docker29Test {
@@ -34,15 +33,20 @@ class Docker29Test {
 
         DockerMachine.start(engine.connect().docker, "node", "nonet", "10.64.0.11");
 
-        assertThat(engine.changes()).hasSize(calls).isSubsetOf("POST /networks/nonet/connect", "POST /containers/node/start").endsWith("POST /containers/node/start");
+        assertThat(engine.changes())
+                .hasSize(calls)
+                .isSubsetOf("POST /networks/nonet/connect", "POST /containers/node/start")
+                .endsWith("POST /containers/node/start");
     }
 
     @Test
     void aNetworkWithEndpointsThatAreLeavingIsRemoved() {
         AtomicInteger refusals = new AtomicInteger(5);
-        engine.answers("DELETE /networks/nonet", _ -> refusals.getAndDecrement() > 0
-                ? ServedEngine.json(403, "{\"message\": \"network nonet has active endpoints\"}")
-                : ServedEngine.json(200, "{}"));
+        engine.answers(
+                "DELETE /networks/nonet",
+                _ -> refusals.getAndDecrement() > 0
+                        ? ServedEngine.json(403, "{\"message\": \"network nonet has active endpoints\"}")
+                        : ServedEngine.json(200, "{}"));
 
         Removal.ofNetwork(engine.connect().docker, "nonet");
 
@@ -51,7 +55,8 @@ class Docker29Test {
 
     @Test
     void aNetworkThatStaysInUseIsToldOf() {
-        engine.answers("DELETE /networks/nonet", 403, "{\"message\": \"network nonet has active endpoints (name:mine)\"}");
+        engine.answers(
+                "DELETE /networks/nonet", 403, "{\"message\": \"network nonet has active endpoints (name:mine)\"}");
 
         assertThatThrownBy(() -> Removal.ofNetwork(engine.connect().docker, "nonet"))
                 .isInstanceOf(EnvironmentUnusableException.class)

@@ -1,11 +1,9 @@
 package io.nonet.docker.internal;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Waiting;
@@ -17,6 +15,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,6 +24,7 @@ import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,8 +61,7 @@ class EngineConnectionTest {
 
     @Test
     void dockerContextOverridesTheCurrentContext() {
-        assertThat(ofDockerCommand(Map.of("DOCKER_CONTEXT", "default"), home))
-                .isEmpty();
+        assertThat(ofDockerCommand(Map.of("DOCKER_CONTEXT", "default"), home)).isEmpty();
     }
 
     @Test
@@ -82,8 +81,7 @@ class EngineConnectionTest {
         assertThat(ofDockerCommand(
                         Map.of("DOCKER_CONFIG", home.resolve(".docker").toString()), Path.of("/nowhere")))
                 .isPresent();
-        assertThat(ofDockerCommand(Map.of(), Path.of("/nowhere")))
-                .isEmpty();
+        assertThat(ofDockerCommand(Map.of(), Path.of("/nowhere"))).isEmpty();
     }
 
     @Test
@@ -198,7 +196,8 @@ class EngineConnectionTest {
             @Override
             public void close() {}
         };
-        try (EngineHttpClient http = new EngineHttpClient(interrupted, URI.create("unix:///engine"), null, Duration.ofMinutes(1))) {
+        try (EngineHttpClient http =
+                new EngineHttpClient(interrupted, URI.create("unix:///engine"), null, Duration.ofMinutes(1))) {
             assertThatThrownBy(() -> http.execute(DockerHttpClient.Request.builder()
                             .method(DockerHttpClient.Request.Method.GET)
                             .path("/_ping")

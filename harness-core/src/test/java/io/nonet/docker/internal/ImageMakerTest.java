@@ -1,27 +1,26 @@
 package io.nonet.docker.internal;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import io.nonet.image.internal.ImageRecipe;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.nonet.image.internal.Trust;
-import java.net.URI;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.nonet.topology.Versions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Trust;
+import io.nonet.topology.Versions;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImageMakerTest {
     private static final ImageRecipe JAVA = ImageRecipe.java();
@@ -71,7 +70,11 @@ class ImageMakerTest {
 
         provide();
 
-        assertThat(engine.changes()).filteredOn(call -> call.startsWith(BUILD)).singleElement().asString().contains(JAVA.checksum());
+        assertThat(engine.changes())
+                .filteredOn(call -> call.startsWith(BUILD))
+                .singleElement()
+                .asString()
+                .contains(JAVA.checksum());
         assertThat(engine.changes().getLast()).startsWith("DELETE /containers/lock");
         assertThat(home.resolve(".cache/nonet")).isEmptyDirectory();
     }
@@ -79,7 +82,9 @@ class ImageMakerTest {
     @Test
     void pullsFromTheTeamsRepositoryWithItsLoginAndBuildsNothing() {
         environment.put(ImageMaker.REPOSITORY, REPOSITORY);
-        environment.put("DOCKER_AUTH_CONFIG", "{\"auths\": {\"registry.example.com\": {\"username\": \"ci\", \"password\": \"SECRET\"}}}");
+        environment.put(
+                "DOCKER_AUTH_CONFIG",
+                "{\"auths\": {\"registry.example.com\": {\"username\": \"ci\", \"password\": \"SECRET\"}}}");
         engine.answers(PULL, _ -> {
             has(SHARED, JAVA.checksum());
             return ServedEngine.json(200, "{}");
@@ -87,7 +92,9 @@ class ImageMakerTest {
 
         provide();
 
-        assertThat(engine.changes()).containsExactly(PULL + "?fromImage=" + SHARED, "POST /images/" + SHARED + "/tag?repo=nonet/java&tag=latest");
+        assertThat(engine.changes())
+                .containsExactly(
+                        PULL + "?fromImage=" + SHARED, "POST /images/" + SHARED + "/tag?repo=nonet/java&tag=latest");
         assertThat(engine.logins()).singleElement().asString().contains("SECRET");
     }
 
@@ -104,7 +111,10 @@ class ImageMakerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"no basic auth credentials, docker login registry.example.com", "dial tcp: connection refused, reaches this registry"})
+    @CsvSource({
+        "no basic auth credentials, docker login registry.example.com",
+        "dial tcp: connection refused, reaches this registry"
+    })
     void buildsNothingIfTheRepositoryMayHaveTheImage(String answer, String remedy) {
         environment.put(ImageMaker.REPOSITORY, REPOSITORY);
         engine.answers(PULL, 500, answer);
@@ -114,7 +124,8 @@ class ImageMakerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"team/nonet:latest", "https://registry.example.com/nonet", "registry.example.com/Team/nonet"})
+    @ValueSource(
+            strings = {"team/nonet:latest", "https://registry.example.com/nonet", "registry.example.com/Team/nonet"})
     void refusesASettingThatIsNoRepository(String value) {
         environment.put(ImageMaker.REPOSITORY, value);
 
@@ -155,7 +166,8 @@ class ImageMakerTest {
     @Test
     void givesABuildTheProxiesOfDockersSettingsOrElseItsOwn() throws IOException {
         URI host = URI.create(engine.address());
-        assertThat(BuildProxies.of(Map.of("HOME", home.toString(), "http_proxy", "127.0.0.1:3128"), host)).isEmpty();
+        assertThat(BuildProxies.of(Map.of("HOME", home.toString(), "http_proxy", "127.0.0.1:3128"), host))
+                .isEmpty();
         environment.put("http_proxy", "http://shell:3128");
         assertThat(BuildProxies.of(environment, host)).isEqualTo(Map.of("http_proxy", "http://shell:3128"));
         Files.writeString(
@@ -173,23 +185,35 @@ class ImageMakerTest {
         engine.answers("GET /images/json", 200, """
                 [{"Id": "on-top", "Created": 1, "RepoTags": ["mine:1"]}, {"Id": "replaced", "Created": 2, "RepoTags": []}]""");
 
-        assertThat(MachineImage.reference(engine.connect().docker, Versions.DEFAULT)).isEqualTo("replaced");
+        assertThat(MachineImage.reference(engine.connect().docker, Versions.DEFAULT))
+                .isEqualTo("replaced");
     }
 
     @ParameterizedTest
-    @CsvSource({"nomad, Nomad v1.99.0-dev, 1.99.0-dev", "consul, 'Consul v1.14.3\nRevision x', 1.14.3", "vault, OpenBao v2.4.1 (abc), 2.4.1"})
+    @CsvSource({
+        "nomad, Nomad v1.99.0-dev, 1.99.0-dev",
+        "consul, 'Consul v1.14.3\nRevision x', 1.14.3",
+        "vault, OpenBao v2.4.1 (abc), 2.4.1"
+    })
     void readsTheVersionOfAUsersOwnProgram(String name, String printed, String version) {
         assertThat(OwnProgram.versionIn(name, home, printed)).isEqualTo(version);
     }
 
     @ParameterizedTest
-    @CsvSource({"Vault v1.99.0, does not say that it is nomad", "Nomad v1.6.3+ent, Enterprise", "Nomad v1.6, expected a version"})
+    @CsvSource({
+        "Vault v1.99.0, does not say that it is nomad",
+        "Nomad v1.6.3+ent, Enterprise",
+        "Nomad v1.6, expected a version"
+    })
     void refusesAnotherProgramOfTheUser(String printed, String reason) {
         assertThatThrownBy(() -> OwnProgram.versionIn("nomad", home, printed)).hasMessageContaining(reason);
     }
 
     private void has(String image, String checksum) {
-        engine.answers("GET /images/" + image, 200, "{\"Id\": \"1\", \"Config\": {\"Labels\": {\"nonet.content\": \"" + checksum + "\"}}}");
+        engine.answers(
+                "GET /images/" + image,
+                200,
+                "{\"Id\": \"1\", \"Config\": {\"Labels\": {\"nonet.content\": \"" + checksum + "\"}}}");
     }
 
     private void provide() {

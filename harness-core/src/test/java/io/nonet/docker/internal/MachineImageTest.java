@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.core.DefaultDockerClientConfig;
+import nonet.internal.com.github.dockerjava.core.DockerClientImpl;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import nonet.internal.com.github.dockerjava.core.DefaultDockerClientConfig;
-import nonet.internal.com.github.dockerjava.core.DockerClientImpl;
 
 class MachineImageTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -67,7 +67,8 @@ class MachineImageTest {
         public static void main(String[] arguments) {
             TestingEngine engine = new TestingEngine()
                     .answers("GET /images/nonet", 200, "{\"Id\": \"image\"}")
-                    .answers("GET /images/json", 200, "[]").answers("POST /containers/create", 201, "{\"Id\": \"new\"}")
+                    .answers("GET /images/json", 200, "[]")
+                    .answers("POST /containers/create", 201, "{\"Id\": \"new\"}")
                     .answers("DELETE /containers/new", 204, "");
             MachineImage.copyFile(
                     DockerClientImpl.getInstance(

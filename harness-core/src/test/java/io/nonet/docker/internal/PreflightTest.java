@@ -1,7 +1,5 @@
 package io.nonet.docker.internal;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -19,6 +17,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PreflightTest {
     private static final Topology NINE = Topology.nineNodes();
@@ -115,20 +115,25 @@ class PreflightTest {
 
         preflight().check(NINE);
 
-        assertThat(engine.bodies().getFirst()).contains("redirect to", "ct direction", "reject with tcp reset", "dnat to", "numgen random", "flags dynamic");
+        assertThat(engine.bodies().getFirst())
+                .contains(
+                        "redirect to",
+                        "ct direction",
+                        "reject with tcp reset",
+                        "dnat to",
+                        "numgen random",
+                        "flags dynamic");
     }
 
     @Test
     void listsAllMissingRequirements() throws IOException {
         answers(INFO.replace("\"CPUSet\": true", "\"CPUSet\": false"));
         write("proc/42/status", "CapBnd:\t00000000a80425fb\n");
-        
 
         assertThatExceptionOfType(EnvironmentUnusableException.class)
                 .isThrownBy(() -> preflight().check(NINE))
                 .withMessageContaining("2 problems:")
                 .withMessageContaining("lacks the cgroup controllers cpuset")
-                
                 .withMessageContaining("cannot grant nodes NET_ADMIN, SYS_PTRACE, SYS_ADMIN");
     }
 
@@ -188,7 +193,8 @@ class PreflightTest {
                 EngineConnection.parse("unix:///home/me/.colima/default/docker.sock", null, "Docker context colima");
 
         assertThat(states(NINE))
-                .containsEntry("kernel", State.MET).containsEntry("capabilities", State.MET)
+                .containsEntry("kernel", State.MET)
+                .containsEntry("capabilities", State.MET)
                 .containsEntry("disk", State.UNKNOWN);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
     }
@@ -239,7 +245,9 @@ class PreflightTest {
     }
 
     private void answers(String info) {
-        engine.answers("GET /info", 200, info).answers(IMAGE, 200, "{\"Id\": \"sha256:1\"}").answers("GET /images/json", 200, "[]");
+        engine.answers("GET /info", 200, info)
+                .answers(IMAGE, 200, "{\"Id\": \"sha256:1\"}")
+                .answers("GET /images/json", 200, "[]");
     }
 
     private void probeEndsWith(int exitCode, String output) {

@@ -1,21 +1,22 @@
 package io.nonet.docker.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URLDecoder;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.List;
-import java.util.Map;
+import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
-import java.util.Optional;
-import mockwebserver3.Dispatcher;
 import mockwebserver3.RecordedRequest;
-import java.net.URLDecoder;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A fake engine on a port of 127.0.0.1. A call without a prepared answer gets 404. */
 final class ServedEngine implements AutoCloseable {
@@ -34,7 +35,8 @@ final class ServedEngine implements AutoCloseable {
                 String call = request.getMethod() + " " + URLDecoder.decode(request.getTarget(), UTF_8);
                 calls.add(call);
                 Optional.ofNullable(request.getHeaders().get("X-Registry-Auth"))
-                        .ifPresent(login -> logins.add(new String(Base64.getUrlDecoder().decode(login), UTF_8)));
+                        .ifPresent(login ->
+                                logins.add(new String(Base64.getUrlDecoder().decode(login), UTF_8)));
                 return answers.entrySet().stream()
                         .filter(answer -> call.startsWith(answer.getKey()))
                         .max(Comparator.comparingInt(answer -> answer.getKey().length()))
@@ -46,7 +48,11 @@ final class ServedEngine implements AutoCloseable {
     }
 
     static MockResponse json(int status, String body) {
-        return new MockResponse.Builder().code(status).addHeader("Content-Type", "application/json").body(body).build();
+        return new MockResponse.Builder()
+                .code(status)
+                .addHeader("Content-Type", "application/json")
+                .body(body)
+                .build();
     }
 
     /** @param call the beginning of a call, such as {@code GET /networks}; the longest that fits is used */

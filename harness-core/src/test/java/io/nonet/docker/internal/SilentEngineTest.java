@@ -1,31 +1,29 @@
 package io.nonet.docker.internal;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.io.BufferedReader;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
-
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.transport.DockerHttpClient;
+import io.nonet.cluster.EnvironmentUnusableException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.channels.Channels;
-import java.io.InputStreamReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An engine on a Unix socket, where docker-java has no time limits, that answers pings and little else. */
 @Timeout(60)
@@ -52,7 +50,9 @@ class SilentEngineTest {
     @Test
     @Timeout(10)
     void oneThatNeverAnswersIsRefusedWithinTenSeconds() {
-        assertThatThrownBy(engine::connect).isInstanceOf(EnvironmentUnusableException.class).hasMessageContaining("has not answered");
+        assertThatThrownBy(engine::connect)
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("has not answered");
     }
 
     @ParameterizedTest
@@ -60,7 +60,10 @@ class SilentEngineTest {
     void aCallEndsOnceItHasBeenSilentForItsLimit(String path) throws IOException {
         Thread.startVirtualThread(this::serve);
         try (DockerHttpClient http = engine.http(Duration.ofSeconds(1))) {
-            var request = DockerHttpClient.Request.builder().method(DockerHttpClient.Request.Method.GET).path(path + "?password=SECRET").build();
+            var request = DockerHttpClient.Request.builder()
+                    .method(DockerHttpClient.Request.Method.GET)
+                    .path(path + "?password=SECRET")
+                    .build();
 
             assertThatThrownBy(() -> http.execute(request).getBody().readAllBytes())
                     .isInstanceOf(EnvironmentUnusableException.class)
@@ -74,7 +77,8 @@ class SilentEngineTest {
             while (server.isOpen()) {
                 SocketChannel connection = server.accept();
                 open.add(connection);
-                String call = new BufferedReader(new InputStreamReader(Channels.newInputStream(connection), UTF_8)).readLine();
+                String call = new BufferedReader(new InputStreamReader(Channels.newInputStream(connection), UTF_8))
+                        .readLine();
                 if (!call.contains("no-head")) {
                     connection.write(UTF_8.encode("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nOK"));
                 }

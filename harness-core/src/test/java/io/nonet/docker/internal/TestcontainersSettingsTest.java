@@ -1,22 +1,21 @@
 package io.nonet.docker.internal;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cluster.internal.Sha256;
+import io.nonet.topology.Topology;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.nonet.cluster.internal.Sha256;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.nonet.topology.Topology;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Testcontainers reads its settings once, so each case has a JVM and a home folder of its own. */
 class TestcontainersSettingsTest {
@@ -51,7 +50,9 @@ class TestcontainersSettingsTest {
     void aTestPrefersTheSettingOfTestcontainersToADockerContext() throws Exception {
         setting("docker.host=" + first.address());
         Path context = Files.createDirectories(home.resolve(".docker/contexts/meta/" + Sha256.of("other")));
-        Files.writeString(context.resolve("meta.json"), "{\"Endpoints\": {\"docker\": {\"Host\": \"" + second.address() + "\"}}}");
+        Files.writeString(
+                context.resolve("meta.json"),
+                "{\"Endpoints\": {\"docker\": {\"Host\": \"" + second.address() + "\"}}}");
 
         assertThat(run(Map.of("DOCKER_CONTEXT", "other"), "engine")).contains("Docker first");
     }
@@ -73,22 +74,32 @@ class TestcontainersSettingsTest {
         run(Map.of("DOCKER_HOST", first.address(), "DOCKER_AUTH_CONFIG", logins), "pull");
 
         assertThat(first.changes())
-                .containsExactly("POST /images/create?fromImage=mirror.example.com/hub/redis:7", "POST /images/create?fromImage=ghcr.io/team/shop:1");
+                .containsExactly(
+                        "POST /images/create?fromImage=mirror.example.com/hub/redis:7",
+                        "POST /images/create?fromImage=ghcr.io/team/shop:1");
         assertThat(first.logins().getFirst()).contains("OF-MIRROR");
     }
 
     @ParameterizedTest
-    @CsvSource({"BuildahVersion, 1, Podman", "SecurityOptions, '[\"name=rootless\"]', rootless", "OSType, '\"windows\"', Windows containers"})
-    void anUnfitEngineIsRefusedBeforeAnythingIsPulledOrBuilt(String field, String value, String cause) throws Exception {
+    @CsvSource({
+        "BuildahVersion, 1, Podman",
+        "SecurityOptions, '[\"name=rootless\"]', rootless",
+        "OSType, '\"windows\"', Windows containers"
+    })
+    void anUnfitEngineIsRefusedBeforeAnythingIsPulledOrBuilt(String field, String value, String cause)
+            throws Exception {
         first.answers("GET /info", 200, "{\"" + field + "\": " + value + "}");
 
-        assertThat(run(Map.of("DOCKER_HOST", first.address()), "launch")).contains(cause, "What to do").doesNotContain("./nonet", "images/");
+        assertThat(run(Map.of("DOCKER_HOST", first.address()), "launch"))
+                .contains(cause, "What to do")
+                .doesNotContain("./nonet", "images/");
         assertThat(first.changes()).isEmpty();
     }
 
     @Test
     void windowsIsRefusedWithTheWayOut() throws Exception {
-        assertThat(run(Map.of("DOCKER_HOST", first.address(), "JAVA_TOOL_OPTIONS", "-Dos.name=Windows"), "launch")).contains("WSL");
+        assertThat(run(Map.of("DOCKER_HOST", first.address(), "JAVA_TOOL_OPTIONS", "-Dos.name=Windows"), "launch"))
+                .contains("WSL");
     }
 
     private void setting(String line) throws IOException {
@@ -121,7 +132,10 @@ class TestcontainersSettingsTest {
                 case "pull" -> {
                     try (HostImages images = HostImages.open()) {
                         for (String name : List.of("redis:7", "ghcr.io/team/shop:1")) {
-                            var _ = images.pull(ImageName.parse(name).orElseThrow(), List.of(RegistryLogin.of("me", "OF-JOB")), _ -> {});
+                            var _ = images.pull(
+                                    ImageName.parse(name).orElseThrow(),
+                                    List.of(RegistryLogin.of("me", "OF-JOB")),
+                                    _ -> {});
                         }
                     }
                 }

@@ -1,9 +1,7 @@
 package io.nonet.docker.internal;
 
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -11,6 +9,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.core.DefaultDockerClientConfig;
 import nonet.internal.com.github.dockerjava.core.DockerClientImpl;
 

@@ -1,17 +1,15 @@
 package io.nonet.image.internal;
 
-import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cluster.testing.ReleaseSite;
 import io.nonet.cluster.testing.FakePublisher;
+import io.nonet.cluster.testing.ReleaseSite;
 import java.security.SignatureException;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.stream.IntStream;
-import org.bouncycastle.openpgp.PGPPublicKey;
 import org.junit.jupiter.api.Test;
 
 class PgpKeyTest {
@@ -65,7 +63,9 @@ class PgpKeyTest {
 
     @Test
     void readsHashicorpsKeyAndItsThreeSubkeysFromBothBlocks() {
-        assertThat(hashicorp.blocks()).hasSize(2).allSatisfy(block -> assertThat(block).hasSize(4));
+        assertThat(hashicorp.blocks())
+                .hasSize(2)
+                .allSatisfy(block -> assertThat(block).hasSize(4));
     }
 
     @Test
@@ -82,7 +82,8 @@ class PgpKeyTest {
     void refusesAKeyThatIsNotForSigningAndASignatureFromBeforeTheKey() {
         assertThatThrownBy(() -> new PgpKey(PUBLISHER.key(false, Duration.ZERO)).verify(LIST, PUBLISHER.sign(LIST)))
                 .isInstanceOf(SignatureException.class);
-        assertThatThrownBy(() -> key.verify(LIST, PUBLISHER.sign(LIST, Duration.ofDays(-1)))).isInstanceOf(SignatureException.class);
+        assertThatThrownBy(() -> key.verify(LIST, PUBLISHER.sign(LIST, Duration.ofDays(-1))))
+                .isInstanceOf(SignatureException.class);
     }
 
     private static byte[] list(int number) {

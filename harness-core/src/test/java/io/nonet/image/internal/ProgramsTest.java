@@ -1,38 +1,38 @@
 package io.nonet.image.internal;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.io.ByteArrayOutputStream;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import io.nonet.cluster.EnvironmentUnusableException;
-import java.util.concurrent.ExecutionException;
-import io.nonet.cluster.internal.FileArchive;
-import java.nio.file.Files;
-import java.util.concurrent.FutureTask;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.io.OutputStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.nonet.cluster.internal.Sha256;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.nonet.cluster.internal.Waiting;
-import io.nonet.cluster.testing.FakePublisher;
-import org.assertj.core.api.Assertions;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.FileArchive;
+import io.nonet.cluster.internal.Sha256;
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.testing.FakePublisher;
 import io.nonet.cluster.testing.ReleaseSite;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads for an unusual architecture from a local site, on a host that has neither Go nor micromamba. */
 class ProgramsTest {
@@ -53,14 +53,22 @@ class ProgramsTest {
     @BeforeEach
     void publishPrograms() throws IOException {
         site = new ReleaseSite();
-        for (Program program : List.of(new Program("consul", "1.14.3"), new Program("nomad", "1.6.3"), new Program("consul-template", "0.30.0"), NOMAD)) {
+        for (Program program : List.of(
+                new Program("consul", "1.14.3"),
+                new Program("nomad", "1.6.3"),
+                new Program("consul-template", "0.30.0"),
+                NOMAD)) {
             site.publishArchive(program.name(), program.version(), "linux_riscv64");
         }
         pin(TOXIPROXY, "toxiproxy-cli".getBytes(UTF_8));
         pin(TOXIPROXY.replace("cli", "server"), "toxiproxy-server".getBytes(UTF_8));
         pin("/v1.6.2/cni-plugins-linux-riscv64-v1.6.2.tgz", packed("./", Publisher.CNI.programs));
         site.publish("/v1.6.3/", "fabio-1.6.3-linux_riscv64", "fabio-1.6.3.sha256", "fabio".getBytes(UTF_8));
-        site.publish("/v3.7.1/", "traefik_v3.7.1_linux_riscv64.tar.gz", "traefik_v3.7.1_checksums.txt", packed("", List.of("LICENSE", "traefik")));
+        site.publish(
+                "/v3.7.1/",
+                "traefik_v3.7.1_linux_riscv64.tar.gz",
+                "traefik_v3.7.1_checksums.txt",
+                packed("", List.of("LICENSE", "traefik")));
         for (Publisher publisher : Publisher.values()) {
             environment.put(publisher.variable, site.address().toString().replace("//", "//me:SECRET@"));
         }
@@ -82,7 +90,10 @@ class ProgramsTest {
 
         programs().fetch(all);
 
-        assertThat(all).hasSize(12).allSatisfy(program -> assertThat(programs().file(program)).isExecutable().hasContent(program.name()));
+        assertThat(all)
+                .hasSize(12)
+                .allSatisfy(program ->
+                        assertThat(programs().file(program)).isExecutable().hasContent(program.name()));
         assertThat(site.requests()).doesNotHaveDuplicates();
         site.requests().clear();
         programs().fetch(all);
@@ -113,14 +124,17 @@ class ProgramsTest {
     void compilesNothingInPlaceOfAReleaseWithoutASignature() {
         site.remove("/nomad/1.6.3/nomad_1.6.3_SHA256SUMS.sig");
 
-        assertThat(refusalOf(new Program("nomad", "1.6.3"))).contains("has no signature").doesNotContain("Nor can it be made");
+        assertThat(refusalOf(new Program("nomad", "1.6.3")))
+                .contains("has no signature")
+                .doesNotContain("Nor can it be made");
     }
 
     @Test
     void namesTheNearestReleasesOfAMissingVersion() {
         site.publishIndex("consul", "1.9.0", "1.14.3", "1.14.10", "1.15.0-rc1", "1.15.0", "1.15.1", "1.15.1+ent");
 
-        assertThat(refusalOf(new Program("consul", "1.14.99"))).contains("no release consul 1.14.99", "1.14.10, 1.14.3, 1.15.0.");
+        assertThat(refusalOf(new Program("consul", "1.14.99")))
+                .contains("no release consul 1.14.99", "1.14.10, 1.14.3, 1.15.0.");
     }
 
     @Test
@@ -137,7 +151,9 @@ class ProgramsTest {
         site.standStill(ARCHIVE);
         FutureTask<Boolean> fetching = new FutureTask<>(() -> programs().fetch(List.of(NOMAD)), true);
         Thread thread = Thread.ofPlatform().start(fetching);
-        Waiting.await("the download").atMost(Duration.ofSeconds(20)).until(() -> site.requests().contains(ARCHIVE));
+        Waiting.await("the download")
+                .atMost(Duration.ofSeconds(20))
+                .until(() -> site.requests().contains(ARCHIVE));
 
         thread.interrupt();
 
@@ -150,16 +166,21 @@ class ProgramsTest {
         site.standStill(ARCHIVE);
         site.replace(FABIO, new byte[] {4});
 
-        var fetching = CompletableFuture.runAsync(() -> programs().fetch(List.of(NOMAD, new Program("fabio", "1.6.3"))), Thread::startVirtualThread);
+        var fetching = CompletableFuture.runAsync(
+                () -> programs().fetch(List.of(NOMAD, new Program("fabio", "1.6.3"))), Thread::startVirtualThread);
 
-        assertThat(fetching).failsWithin(Duration.ofSeconds(20)).withThrowableOfType(ExecutionException.class).withMessageContaining("has the checksum");
+        assertThat(fetching)
+                .failsWithin(Duration.ofSeconds(20))
+                .withThrowableOfType(ExecutionException.class)
+                .withMessageContaining("has the checksum");
     }
 
     @Test
     void namesBothWaysOutIfNeitherTheSiteNorTheScriptGivesAProgram() {
         site.close();
 
-        assertThat(refusalOf(new Program("fabio", "1.6.3"))).contains("cannot be reached", "Nor can it be made here", "NONET_FABIO_URL");
+        assertThat(refusalOf(new Program("fabio", "1.6.3")))
+                .contains("cannot be reached", "Nor can it be made here", "NONET_FABIO_URL");
     }
 
     @Test
@@ -178,9 +199,15 @@ class ProgramsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"v2.12.0/toxiproxy-server-linux-%s", "v2.12.0/toxiproxy-cli-linux-%s", "v1.6.2/cni-plugins-linux-%s-v1.6.2.tgz"})
+    @ValueSource(
+            strings = {
+                "v2.12.0/toxiproxy-server-linux-%s",
+                "v2.12.0/toxiproxy-cli-linux-%s",
+                "v1.6.2/cni-plugins-linux-%s-v1.6.2.tgz"
+            })
     void hasTheChecksumsOfItsVersionsForBothArchitectures(String file) {
-        String current = file.replace("2.12.0", RecipeFiles.version("TOXIPROXY_VERSION")).replace("1.6.2", RecipeFiles.version("CNI_VERSION"));
+        String current = file.replace("2.12.0", RecipeFiles.version("TOXIPROXY_VERSION"))
+                .replace("1.6.2", RecipeFiles.version("CNI_VERSION"));
 
         assertThat(Trust.builtIn().checksums()).contains(current.formatted("amd64"), current.formatted("arm64"));
     }
@@ -194,11 +221,17 @@ class ProgramsTest {
     }
 
     private List<String> cached() {
-        return Stream.ofNullable(folder.resolve("cache/programs").toFile().list()).flatMap(Stream::of).toList();
+        return Stream.ofNullable(folder.resolve("cache/programs").toFile().list())
+                .flatMap(Stream::of)
+                .toList();
     }
 
     private Programs programs() {
-        return new Programs(environment, new Trust(ReleaseSite.PUBLISHER.key(), pinned.toString()), "riscv64", new BuildProgress(said::add));
+        return new Programs(
+                environment,
+                new Trust(ReleaseSite.PUBLISHER.key(), pinned.toString()),
+                "riscv64",
+                new BuildProgress(said::add));
     }
 
     private void pin(String path, byte[] content) {
@@ -210,7 +243,9 @@ class ProgramsTest {
     private static byte[] packed(String folder, List<String> names) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream zipped = new GZIPOutputStream(bytes)) {
-            FileArchive.ofContents(names.stream().collect(Collectors.toMap(folder::concat, name -> name.getBytes(UTF_8)))).transferTo(zipped);
+            FileArchive.ofContents(
+                            names.stream().collect(Collectors.toMap(folder::concat, name -> name.getBytes(UTF_8))))
+                    .transferTo(zipped);
         }
         return bytes.toByteArray();
     }

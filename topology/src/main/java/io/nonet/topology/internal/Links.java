@@ -1,6 +1,5 @@
 package io.nonet.topology.internal;
 
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.topology.Link;

@@ -1,20 +1,20 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.topology.Agent;
-import java.util.ArrayList;
 import io.nonet.cli.internal.command.CliCommand;
-import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.image.internal.ImageRecipe;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.nonet.image.internal.Program;
 import io.nonet.image.internal.RecipeFiles;
-import java.util.stream.Stream;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
         name = "build-images",
         hidden = true,
         customSynopsis = "images/build [OPTIONS]",
-        description = "Pulls or builds the machine image nonet/machine:consul-X-nomad-Y. Prints nothing if it is up to date.")
+        description =
+                "Pulls or builds the machine image nonet/machine:consul-X-nomad-Y. Prints nothing if it is up to date.")
 public final class BuildImagesCommand extends CliCommand {
     @Option(names = "--consul", paramLabel = "VERSION", description = "Also make an image with this version of Consul.")
     private @Nullable String consul;
@@ -31,10 +32,16 @@ public final class BuildImagesCommand extends CliCommand {
     @Option(names = "--nomad", paramLabel = "VERSION", description = "Also make an image with this version of Nomad.")
     private @Nullable String nomad;
 
-    @Option(names = "--binaries", paramLabel = "DIR", description = "Take your own consul or nomad, built for Linux, from this folder.")
+    @Option(
+            names = "--binaries",
+            paramLabel = "DIR",
+            description = "Take your own consul or nomad, built for Linux, from this folder.")
     private @Nullable Path binaries;
 
-    @Option(names = "--vault", paramLabel = "VERSION", description = "Also make nonet/vault, with this version or the program at this absolute path.")
+    @Option(
+            names = "--vault",
+            paramLabel = "VERSION",
+            description = "Also make nonet/vault, with this version or the program at this absolute path.")
     private @Nullable String vault;
 
     @Option(names = "--traefik", description = "Also make nonet/traefik.")
@@ -55,7 +62,10 @@ public final class BuildImagesCommand extends CliCommand {
     @Option(names = "--all", description = "The same as --older --browser --droplet.")
     private boolean all;
 
-    @Option(names = "--check", description = "Make nothing. Exit with 0 if the images are up to date, and print the names of chosen versions; else exit with 1.")
+    @Option(
+            names = "--check",
+            description =
+                    "Make nothing. Exit with 0 if the images are up to date, and print the names of chosen versions; else exit with 1.")
     private boolean check;
 
     @Option(names = "--quiet", description = "Print only errors.")
@@ -76,7 +86,10 @@ public final class BuildImagesCommand extends CliCommand {
     }
 
     private void requireVersion(String option, @Nullable String version) {
-        if (version != null && !Program.VERSION.matcher(version.replaceFirst("\\+ent.*", "")).matches()) {
+        if (version != null
+                && !Program.VERSION
+                        .matcher(version.replaceFirst("\\+ent.*", ""))
+                        .matches()) {
             throw wrong(option + ": expected a version such as 1.14.3, found " + version);
         }
     }
@@ -101,8 +114,8 @@ public final class BuildImagesCommand extends CliCommand {
     private Stream<ImageRecipe> fixed() {
         List<ImageRecipe> images = new ArrayList<>(List.of(ImageRecipe.machine()));
         if (all || older) {
-            images.add(ImageRecipe.machine(
-                    new Versions(RecipeFiles.version("CONSUL_OLDER_VERSION"), RecipeFiles.version("NOMAD_OLDER_VERSION"))));
+            images.add(ImageRecipe.machine(new Versions(
+                    RecipeFiles.version("CONSUL_OLDER_VERSION"), RecipeFiles.version("NOMAD_OLDER_VERSION"))));
         }
         if (all || browser) {
             images.add(ImageRecipe.browser());
@@ -137,7 +150,8 @@ public final class BuildImagesCommand extends CliCommand {
     private Program program(DockerProvisioner engine, Agent agent, @Nullable String version) {
         return binaries == null
                 ? new Program(agent.label(), version == null ? Versions.DEFAULT.of(agent) : version)
-                : engine.programIn(context.workingDirectory().resolve(binaries), agent, Optional.ofNullable(version), this::say);
+                : engine.programIn(
+                        context.workingDirectory().resolve(binaries), agent, Optional.ofNullable(version), this::say);
     }
 
     private void say(String line) {

@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.test;
 
-import io.nonet.image.internal.ImageRecipe;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.internal.command.CliCommand;
@@ -14,6 +13,7 @@ import io.nonet.cli.internal.launch.TopologyOptions;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.Capability;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.junit.internal.ScenarioDescription;
 import io.nonet.pipeline.internal.findings.CommandReport;

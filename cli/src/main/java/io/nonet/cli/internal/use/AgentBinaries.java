@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.image.internal.HashicorpReleases;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.UnfinishedFile;
 import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.image.internal.HashicorpReleases;
 import io.nonet.observe.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;

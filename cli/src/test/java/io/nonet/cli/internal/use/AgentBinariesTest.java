@@ -1,12 +1,11 @@
 package io.nonet.cli.internal.use;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.testing.ReleaseSite;
 import io.nonet.image.internal.HashicorpReleases;
-import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -172,7 +172,8 @@ class AgentBinariesTest {
                 cache,
                 HashicorpReleases.platform(system, architecture),
                 image,
-                new HashicorpReleases(Map.of("NONET_HASHICORP_URL", site.address().toString()), ReleaseSite.PUBLISHER.key()));
+                new HashicorpReleases(
+                        Map.of("NONET_HASHICORP_URL", site.address().toString()), ReleaseSite.PUBLISHER.key()));
     }
 
     private record TestingImage(List<String> copied) implements AgentBinaries.Images {

@@ -1,25 +1,22 @@
 package io.nonet.digitalocean.internal.setup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.nonet.digitalocean.internal.setup.MachineSetUp.Programs;
+import io.nonet.digitalocean.internal.ssh.SshMachine;
 import io.nonet.image.internal.Publisher;
 import io.nonet.image.internal.RecipeFiles;
 import io.nonet.image.internal.Trust;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.digitalocean.internal.setup.MachineSetUp.Programs;
-import io.nonet.digitalocean.internal.ssh.SshMachine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Lets each machine download the official releases, and check them against the publishers' signatures and checksums.

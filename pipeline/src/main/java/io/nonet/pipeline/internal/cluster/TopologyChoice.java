@@ -1,8 +1,5 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.image.internal.ImageRecipe;
-import io.nonet.image.internal.Program;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.ACL;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.ALLOW;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.BINARIES;
@@ -23,6 +20,9 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.VAULT;
 
 import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.cluster.internal.VersionCheck;
+import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Program;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;

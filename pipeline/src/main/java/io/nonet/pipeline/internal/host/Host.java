@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.host;
 
-import io.nonet.image.internal.ImageRecipe;
-import io.nonet.image.internal.Scripts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.image.internal.ImageRecipe;
+import io.nonet.image.internal.Scripts;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyParts;
 import java.io.File;

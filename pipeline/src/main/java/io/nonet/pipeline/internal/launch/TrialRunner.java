@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.image.internal.ImageRecipe;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ShutdownHook;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.junit.ClusterRun;

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.image.internal.ImageRecipe;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +13,7 @@ import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.docker.internal.SideContainer;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.LogLine;
@@ -89,7 +89,8 @@ public final class EdgeBalancer implements AutoCloseable {
                 cluster,
                 "edge",
                 isTraefik
-                        ? Optional.of(DockerProvisioner.connect().prepare(ImageRecipe.traefik(), line -> story.step(line, () -> {})))
+                        ? Optional.of(DockerProvisioner.connect()
+                                .prepare(ImageRecipe.traefik(), line -> story.step(line, () -> {})))
                         : Optional.empty(),
                 files,
                 List.of(
