@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.DockerClientFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,9 +29,7 @@ import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Listening;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.docker.internal.EngineConnection;
 import io.nonet.docker.internal.Labels;
-import io.nonet.docker.internal.Removal;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
@@ -113,7 +113,7 @@ class ExposeIT {
     static void stopBoth() {
         payments.stop(0);
         if (db != null) {
-            Removal.ofContainer(db.getDockerClient(), db.getContainerId());
+            db.getDockerClient().removeContainerCmd(db.getContainerId()).withForce(true).exec();
         }
     }
 
@@ -300,7 +300,7 @@ class ExposeIT {
         private static final List<Integer> PORTS = List.of(5432, 5433, 5434);
 
         static OwnContainer start(Cluster cluster) {
-            DockerClient docker = EngineConnection.open();
+            DockerClient docker = DockerClientProviderStrategy.getClientForConfig(DockerClientFactory.instance().getTransportConfig());
             String id = docker.createContainerCmd(DockerProvisioner.connect()
                             .imageId(cluster.topology().versions()))
                     .withEntrypoint(

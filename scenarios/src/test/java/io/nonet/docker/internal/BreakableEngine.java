@@ -36,7 +36,7 @@ final class BreakableEngine implements AutoCloseable {
         ServerSocketChannel server =
                 ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path), 500);
         UnixDomainSocketAddress real =
-                UnixDomainSocketAddress.of(EngineConnection.find().host.getPath());
+                UnixDomainSocketAddress.of(EngineChoice.ofThisProcess().host.getPath());
         open.add(server);
         Thread.startVirtualThread(() -> {
             try {
