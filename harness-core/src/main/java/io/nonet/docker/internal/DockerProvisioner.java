@@ -212,6 +212,18 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /**
+     * Builds a machine image with your own builds of Consul or Nomad, as {@link #programIn} finds them.
+     *
+     * @return the versions that identify the image; those of your own programs end with a checksum
+     */
+    public Versions prepare(Path folder, Optional<String> consul, Optional<String> nomad, Consumer<String> progress) {
+        Program ofConsul = programIn(folder, Agent.CONSUL, consul, progress);
+        Program ofNomad = programIn(folder, Agent.NOMAD, nomad, progress);
+        prepare(ImageRecipe.machine(ofConsul, ofNomad), progress);
+        return new Versions(ofConsul.version(), ofNomad.version());
+    }
+
+    /**
      * The program of an agent for an image: your own build if the folder has one, else a release.
      *
      * @param folder has the program consul, nomad or both, built for the engine's platform

@@ -20,9 +20,6 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.VAULT;
 
 import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.cluster.internal.VersionCheck;
-import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.image.internal.ImageRecipe;
-import io.nonet.image.internal.Program;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
@@ -500,11 +497,7 @@ public final class TopologyChoice {
         Optional<String> ofConsul = versionInOwnImage(Agent.CONSUL);
         Optional<String> ofNomad = versionInOwnImage(Agent.NOMAD);
         host.prepare();
-        DockerProvisioner engine = host.engine().get();
-        Program consul = engine.programIn(folder, Agent.CONSUL, ofConsul, host::say);
-        Program nomad = engine.programIn(folder, Agent.NOMAD, ofNomad, host::say);
-        engine.prepare(ImageRecipe.machine(consul, nomad), host::say);
-        return new Versions(consul.version(), nomad.version());
+        return host.engine().get().prepare(folder, ofConsul, ofNomad, host::say);
     }
 
     /** The user's own program replaces the file's version; the other agent keeps it. */
