@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.cluster.testing.ReleaseSite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
