@@ -115,13 +115,7 @@ public final class DockerProvisioner implements Provisioner {
      * @throws EnvironmentUnusableException if it cannot or may not; says what to do
      */
     public void startEngine(Consumer<String> progress) {
-        try {
-            var _ = connected();
-        } catch (EnvironmentUnusableException e) {
-            // An engine that has stalled runs, and must not be started again.
-            if (e.getCause() instanceof SocketTimeoutException) {
-                throw e;
-            }
+        if (!finder.get().listens()) {
             new Scripts(System.getenv()).startEngine(progress);
         }
     }
@@ -148,7 +142,12 @@ public final class DockerProvisioner implements Provisioner {
         Supplier<List<ImageRecipe>> images = Parallel.begin(() -> imagesOf(topology));
         VersionCheck.requireUsable(topology);
         checkEngine(topology);
-        images.get().forEach(image -> prepare(image, progress));
+        Parallel.runUntilFailure(List.of(() -> images.get().forEach(image -> prepare(image, progress)), () -> {
+            // Now, so that nobody waits for a build only to learn that Ryuk is not to be had.
+            if (withRyuk) {
+                Ryuk.pull(connected());
+            }
+        }));
     }
 
     /** Like {@link #prepare(Topology, Consumer)}, for images of which only the programs are needed. Any engine will do for that. */

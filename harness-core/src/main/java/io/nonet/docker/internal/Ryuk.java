@@ -77,16 +77,31 @@ final class Ryuk {
      * @throws EnvironmentUnusableException if Ryuk cannot be started
      */
     static synchronized void start(Engine engine, String machineImage) {
-        if (!isStarted && !Boolean.parseBoolean(System.getenv(DISABLED))) {
+        if (isNeeded()) {
             run(engine, machineImage);
             isStarted = true;
         }
     }
 
+    /**
+     * Has the engine pull Ryuk's image, if {@link #start} will need that.
+     *
+     * @throws EnvironmentUnusableException if it is not to be had
+     */
+    static synchronized void pull(Engine engine) {
+        if (isNeeded()) {
+            var _ = image(engine);
+        }
+    }
+
+    private static boolean isNeeded() {
+        return !isStarted && !Boolean.parseBoolean(System.getenv(DISABLED));
+    }
+
     private static void run(Engine engine, String machineImage) {
         DockerClient docker = engine.docker;
         String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
-        String image = pull(engine);
+        String image = image(engine);
         try (CreateContainerCmd create = docker.createContainerCmd(image)) {
             Info info = docker.infoCmd().exec();
             boolean isSameHost = System.getProperty("os.version", "").equals(info.getKernelVersion())
@@ -142,7 +157,7 @@ final class Ryuk {
     }
 
     /** Returns the name under which the engine has its image. */
-    private static String pull(Engine engine) {
+    private static String image(Engine engine) {
         try (HostImages images = new HostImages(engine.connection.http(LIMIT), Optional.empty())) {
             return images.find(ImageMirror.of(IMAGE))
                     .or(() -> {
