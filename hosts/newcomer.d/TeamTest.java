@@ -17,7 +17,7 @@ class TeamTest {
     void deploysTheShop(Cluster cluster) {
         long millis = System.currentTimeMillis() - Long.parseLong(System.getenv("BEGAN"));
         System.out.printf("The first line of the test runs %.1f s after the job has begun.%n", millis / 1000.0);
-        assertThat(RunningJob.deploy(cluster, ShopTest.SHOP)).hasHealthyAllocations(2);
+        assertThat(RunningJob.deploy(cluster, ShopTest.SHOP)).hasHealthyAllocations(3);
     }
 
     @Test
