@@ -1,11 +1,11 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.testing.ReleaseSite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.testing.ReleaseSite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,7 +1,5 @@
 package io.nonet.scenarios;
 
-import org.testcontainers.dockerclient.DockerClientProviderStrategy;
-import org.testcontainers.DockerClientFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,7 +50,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerState;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /** A container and a server of this JVM as services of an offline cluster with ACLs. The example project has a real database. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -113,7 +113,10 @@ class ExposeIT {
     static void stopBoth() {
         payments.stop(0);
         if (db != null) {
-            db.getDockerClient().removeContainerCmd(db.getContainerId()).withForce(true).exec();
+            db.getDockerClient()
+                    .removeContainerCmd(db.getContainerId())
+                    .withForce(true)
+                    .exec();
         }
     }
 
@@ -300,7 +303,8 @@ class ExposeIT {
         private static final List<Integer> PORTS = List.of(5432, 5433, 5434);
 
         static OwnContainer start(Cluster cluster) {
-            DockerClient docker = DockerClientProviderStrategy.getClientForConfig(DockerClientFactory.instance().getTransportConfig());
+            DockerClient docker = DockerClientProviderStrategy.getClientForConfig(
+                    DockerClientFactory.instance().getTransportConfig());
             String id = docker.createContainerCmd(DockerProvisioner.connect()
                             .imageId(cluster.topology().versions()))
                     .withEntrypoint(

@@ -29,7 +29,6 @@ import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
-import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

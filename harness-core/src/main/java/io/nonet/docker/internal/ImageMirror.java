@@ -1,8 +1,8 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import io.nonet.cluster.EnvironmentUnusableException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
