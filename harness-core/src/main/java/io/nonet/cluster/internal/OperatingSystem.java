@@ -6,7 +6,11 @@ import io.nonet.cluster.EnvironmentUnusableException;
 public final class OperatingSystem {
     private OperatingSystem() {}
 
-    /** @throws EnvironmentUnusableException on Windows, whose files lack the permissions that protect a cluster's keys */
+    /**
+     * Refuses Windows, whose files lack the permissions that protect a cluster's keys.
+     *
+     * @throws EnvironmentUnusableException there; names WSL as the way out
+     */
     public static void requireSupported() {
         if (System.getProperty("os.name", "").startsWith("Windows")) {
             throw new EnvironmentUnusableException(
