@@ -231,6 +231,27 @@
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>declared-is-used</id>
+                        <configuration>
+                            <ignoredDependencies>
+                                <!-- The copy of docker-java names these. Testcontainers and nonet-topology bring those that it loads. -->
+                                <dependency>com.google.errorprone:error_prone_annotations</dependency>
+                                <dependency>com.google.j2objc:j2objc-annotations</dependency>
+                                <dependency>org.apache.commons:commons-compress</dependency>
+                                <dependency>org.bouncycastle:bcpkix-jdk18on</dependency>
+                                <dependency>org.bouncycastle:bcprov-jdk18on</dependency>
+                                <!-- Testcontainers has it in its signatures, and brings it. -->
+                                <dependency>com.github.docker-java:docker-java-api</dependency>
+                            </ignoredDependencies>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>
                 <executions>
                     <execution>
