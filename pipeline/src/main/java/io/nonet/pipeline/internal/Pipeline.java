@@ -131,7 +131,6 @@ public final class Pipeline implements AutoCloseable {
         JobResults results = new JobResults(list, false);
         for (JobEntry entry : list.jobs()) {
             ReadJob job = read(entry);
-            checkEngine(job);
             Instant began = host.clock().instant();
             TrialOutcome outcome = fitAndRun(job, List.of(), TrialRunner::withoutNeedlessRepeats, tell);
             results.tried(job, outcome, Duration.between(began, host.clock().instant()));
@@ -236,6 +235,7 @@ public final class Pipeline implements AutoCloseable {
             ReadJob job, List<String> moreWords, UnaryOperator<TrialRunner> adjust, Consumer<TrialOutcome> tell) {
         CommandReport runs = beginReport();
         job.cluster().requireNodes(job.request().selection());
+        checkEngine(job);
         FittedJob fitted;
         try {
             ParsedJobs parsed = parse(job);

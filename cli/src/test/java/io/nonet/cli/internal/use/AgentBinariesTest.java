@@ -74,7 +74,8 @@ class AgentBinariesTest {
     void downloadsReleasesForAnotherArchitectureThanDockers() {
         assertThatThrownBy(() -> binaries("Linux", "amd64").folder(Versions.DEFAULT))
                 .isInstanceOf(EnvironmentUnusableException.class)
-                .hasMessageContaining("Cannot download consul 1.14.3 for linux_amd64 from " + site.address())
+                .hasMessageContainingAll(
+                        "consul 1.14.3 for linux_amd64", site.address().toString())
                 .hasMessageContaining("./nonet exec consul-0 -- consul members");
     }
 

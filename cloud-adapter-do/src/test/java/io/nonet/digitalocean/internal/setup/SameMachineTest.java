@@ -3,6 +3,7 @@ package io.nonet.digitalocean.internal.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.digitalocean.internal.ssh.SshMachine;
+import io.nonet.image.internal.ImageRecipe;
 import io.nonet.topology.Role;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Resources;
@@ -27,13 +28,9 @@ class SameMachineTest {
     private static final Path IMAGES = Path.of("..", "images");
 
     @Test
-    void installsTheImagesPackagesExceptInit() throws IOException {
-        String line = Files.readAllLines(IMAGES.resolve("build")).stream()
-                .filter(words -> words.startsWith("packages="))
-                .findFirst()
-                .orElseThrow();
-        List<String> expected =
-                new ArrayList<>(List.of(line.substring("packages=".length()).split(",")));
+    void installsTheImagesPackagesExceptInit() {
+        String packages = ImageRecipe.machine().base().orElseThrow().arguments().get("PACKAGES");
+        List<String> expected = new ArrayList<>(List.of(packages.split(",")));
         expected.remove("tini");
         // packages.sh adds this one, if the droplet's Debian has it.
         expected.remove("docker-cli");
