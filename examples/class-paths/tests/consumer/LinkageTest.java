@@ -36,6 +36,7 @@ class LinkageTest {
         List<JavaAccess<?>> uses = new ClassFileImporter()
                 .importPackages("org.testcontainers.containers", "org.testcontainers.images", "org.testcontainers.utility",
                         "org.apache.commons.compress.archivers.tar", "org.testcontainers.shaded.com.github.dockerjava.core",
+                        "nonet.internal.com.github.dockerjava",
                         "com.fasterxml.jackson.datatype")
                 .stream()
                 .flatMap(type -> type.getAccessesFromSelf().stream())

@@ -100,13 +100,11 @@ public final class DoctorCommand extends ClusterCommand {
         } catch (EnvironmentUnusableException e) {
             findings.add(new Finding("engine", Kind.PROBLEM, String.valueOf(e.getMessage())));
         }
-        findings.add(program(
-                "docker",
-                Kind.PROBLEM,
-                "not on PATH, but nonet exec and nonet logs --follow need it (Debian: docker.io)"));
+        findings.add(
+                program("docker", "not on PATH; only nonet exec and nonet logs --follow need it (Debian: docker.io)"));
         String env = "not on PATH; eval \"$(./nonet env)\" adds the cluster's version";
-        findings.add(program("consul", Kind.NOTE, env));
-        findings.add(program("nomad", Kind.NOTE, env));
+        findings.add(program("consul", env));
+        findings.add(program("nomad", env));
         return findings;
     }
 
@@ -122,8 +120,8 @@ public final class DoctorCommand extends ClusterCommand {
         }
     }
 
-    /** Looks for a program on PATH. */
-    private Finding program(String program, Kind ifMissing, String advice) {
+    /** Looks for a program on PATH. A launch needs none of them. */
+    private Finding program(String program, String advice) {
         String searchPath = context.environment().getOrDefault("PATH", "");
         return Stream.of(searchPath.split(File.pathSeparator, -1))
                 .filter(folder -> !folder.isEmpty())
@@ -131,7 +129,7 @@ public final class DoctorCommand extends ClusterCommand {
                 .filter(file -> Files.isExecutable(file) && Files.isRegularFile(file))
                 .findFirst()
                 .map(file -> new Finding(program, Kind.OK, file.toString()))
-                .orElseGet(() -> new Finding(program, ifMissing, advice));
+                .orElseGet(() -> new Finding(program, Kind.NOTE, advice));
     }
 
     /** The result of one check; the text also says what to do about a problem. */
