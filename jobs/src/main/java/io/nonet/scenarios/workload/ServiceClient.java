@@ -42,6 +42,8 @@ final class ServiceClient {
                 .callTimeout(timeout)
                 .readTimeout(timeout)
                 .retryOnConnectionFailure(false)
+                // It would connect on another thread, and at the time limit drop the news that the relay is to blame.
+                .fastFallback(false)
                 .build();
     }
 

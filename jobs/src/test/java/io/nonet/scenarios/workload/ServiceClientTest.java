@@ -6,16 +6,22 @@ import com.sun.net.httpserver.HttpServer;
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.jobs.testing.LocalRelay;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.ServiceClient.Target;
+import io.nonet.stream.internal.Streams;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +57,19 @@ class ServiceClientTest {
 
         assertThat(clientPorts).hasSize(2);
         assertThat(clientPorts.get(1)).isEqualTo(clientPorts.get(0));
+    }
+
+    @Test
+    void aRequestThatRunsOutOfTimeOnItsWayToTheRelayIsNoFailureOfTheService() {
+        Supplier<Optional<Streams>> stalled = () -> new CompletableFuture<Optional<Streams>>()
+                .completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS)
+                .join();
+        try (Relay relay = new Relay(stalled, _ -> true)) {
+            ServiceClient relayed =
+                    new ServiceClient(() -> Optional.of(target), Optional.of(relay), Duration.ofMillis(50));
+
+            assertThat(relayed.request(0, () -> 0).error()).contains(Relay.FAILED);
+        }
     }
 
     @Test
