@@ -3,9 +3,8 @@ package io.nonet.jobs.internal.image;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.image.internal.RecipeFiles;
 import io.nonet.topology.Driver;
-import io.nonet.topology.internal.Resources;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,13 +13,13 @@ import java.util.List;
  * boot, except those of clusters that an earlier release launched.
  */
 public final class PauseImage {
-    private static final String SCRIPT = "images/rootfs/usr/local/lib/nonet/pause-image";
+    private static final String SCRIPT = "rootfs/usr/local/lib/nonet/pause-image";
 
     private PauseImage() {}
 
     /** Makes it on the clients that lack it. */
     public static void provide(Cluster cluster) {
-        List<String> command = List.of("bash", "-c", Resources.text(DockerProvisioner.class, SCRIPT));
+        List<String> command = List.of("bash", "-c", RecipeFiles.text(SCRIPT));
         Parallel.forEach(
                 cluster.topology().nomadClients(Driver.DOCKER),
                 client -> Machine.of(cluster, client)
