@@ -39,6 +39,8 @@ class LinkageTest {
                         "nonet.internal.com.github.dockerjava",
                         "com.fasterxml.jackson.datatype")
                 .stream()
+                // These two pack files for docker-java. Nonet gives it only archives that are packed already.
+                .filter(type -> !type.getName().matches("nonet.internal.*(TarDirWalker|CompressArchiveUtil)"))
                 .flatMap(type -> type.getAccessesFromSelf().stream())
                 .filter(use -> use.getTargetOwner().getName().matches("(org.apache.commons|com.github.dockerjava|com.fasterxml).*"))
                 .toList();
