@@ -33,7 +33,8 @@ class DropletCommandsIT {
             life.refusesScenarioWithContainers();
             calls = cloud.fake.served().size();
             life.isRemoved();
-            assertThat(cloud.fake.served().size() - calls).as("calls of a down").isLessThanOrEqualTo(40);
+            // Each wait for a free resource also looks for droplets that have appeared late.
+            assertThat(cloud.fake.served().size() - calls).as("calls of a down").isLessThanOrEqualTo(50);
             // Calls are 300 ms apart, also across processes, since a JVM takes longer than that to start. The reaper
             // adds one a minute.
             assertThat(cloud.fake.mostPerSecond()).as("calls within a second").isLessThanOrEqualTo(5);
