@@ -61,9 +61,14 @@ public final class Proxies extends ProxySelector {
         return URLEncoder.encode(text, UTF_8).replace("+", "%20");
     }
 
+    /** The value of {@code no_proxy}; empty if it is not set. */
+    public Optional<String> exempt() {
+        return variable("no_proxy").map(environment::get);
+    }
+
     private boolean isExempt(URI target) {
         String host = "." + String.valueOf(target.getHost()).toLowerCase(Locale.ROOT);
-        return variable("no_proxy").map(environment::get).stream()
+        return exempt().stream()
                 .flatMap(list -> Stream.of(list.toLowerCase(Locale.ROOT).split("[,\\s]+")))
                 .map(entry -> entry.replaceFirst("^\\*?\\.", "").replaceFirst(":" + target.getPort() + "$", ""))
                 .anyMatch(entry -> entry.equals("*") || host.endsWith("." + entry));

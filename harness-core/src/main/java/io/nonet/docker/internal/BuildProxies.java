@@ -10,7 +10,8 @@ import java.util.Map;
 
 /** The proxies for the containers of a build, which install Debian's packages. The engine keeps these arguments out of the image. */
 final class BuildProxies {
-    private static final URI PACKAGES = URI.create("http://deb.debian.org");
+    /** Stands for any site of packages: the base image chooses it, and apt applies {@code no_proxy} to it. */
+    private static final URI PACKAGES = URI.create("http://packages.invalid");
 
     private BuildProxies() {}
 
@@ -35,11 +36,15 @@ final class BuildProxies {
     }
 
     private static Map<String, String> ofDownloads(Map<String, String> environment) {
-        return new Proxies(environment)
-                .of(PACKAGES)
+        Map<String, String> arguments = new HashMap<>();
+        Proxies proxies = new Proxies(environment);
+        proxies.of(PACKAGES)
                 // In a container, that would be the container itself.
                 .filter(proxy -> !proxy.getHost().matches("localhost|127\\..*|\\[::1]"))
-                .map(proxy -> Map.of("http_proxy", proxy.toString().replaceFirst("^socks5:", "socks5h:")))
-                .orElse(Map.of());
+                .ifPresent(proxy -> {
+                    arguments.put("http_proxy", proxy.toString().replaceFirst("^socks5:", "socks5h:"));
+                    proxies.exempt().ifPresent(hosts -> arguments.put("no_proxy", hosts));
+                });
+        return arguments;
     }
 }

@@ -143,7 +143,7 @@ class ImageMakerTest {
     @Test
     void aFailedBuildTellsItsLastLinesAndGivesItsLockBack() {
         engine.answers(BUILD, 200, """
-                {"stream": "E: Failed to fetch http://deb.debian.org/debian\\n"}
+                {"stream": "E: Failed to fetch http://packages.example.com/debian\\n"}
                 {"errorDetail": {"message": "The command 'apt-get' returned a non-zero code: 100"}}""");
 
         assertThatThrownBy(this::provide).hasMessageContainingAll("E: Failed to fetch", "http_proxy");
@@ -170,6 +170,8 @@ class ImageMakerTest {
                 .isEmpty();
         environment.put("http_proxy", "http://shell:3128");
         assertThat(BuildProxies.of(environment, host)).isEqualTo(Map.of("http_proxy", "http://shell:3128"));
+        environment.put("NO_PROXY", "example.com");
+        assertThat(BuildProxies.of(environment, host)).containsEntry("no_proxy", "example.com");
         Files.writeString(
                 Files.createDirectory(home.resolve(".docker")).resolve("config.json"),
                 "{\"proxies\": {\"default\": {\"httpProxy\": \"http://docker:3128\"}}}");
