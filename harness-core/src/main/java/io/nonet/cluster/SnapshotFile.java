@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.nonet.cluster.internal.Sha256;
 import io.nonet.observe.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
@@ -14,7 +15,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -130,7 +130,7 @@ record SnapshotFile(
 
         /** Reads a file of the archive, and returns its checksum. */
         String through(InputStream file, boolean isState) throws IOException {
-            MessageDigest digest = sha256();
+            MessageDigest digest = Sha256.digest();
             String rest = "";
             for (byte[] chunk = file.readNBytes(CHUNK); chunk.length > 0; chunk = file.readNBytes(CHUNK)) {
                 digest.update(chunk);
@@ -152,14 +152,6 @@ record SnapshotFile(
                 rest = text.substring(Math.max(0, text.length() - OVERLAP));
             }
             return HexFormat.of().formatHex(digest.digest());
-        }
-
-        private static MessageDigest sha256() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("Every Java has SHA-256", e);
-            }
         }
     }
 }

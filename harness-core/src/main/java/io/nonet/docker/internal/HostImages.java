@@ -265,7 +265,7 @@ public final class HostImages implements AutoCloseable {
         return body.startsWith("{") ? JSON.readTree(body).path("message").asText(body) : body;
     }
 
-    private static String encoded(String text) {
+    static String encoded(String text) {
         return URLEncoder.encode(text, UTF_8);
     }
 

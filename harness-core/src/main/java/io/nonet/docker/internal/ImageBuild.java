@@ -1,6 +1,6 @@
 package io.nonet.docker.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.nonet.docker.internal.HostImages.encoded;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
@@ -11,7 +11,6 @@ import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.nonet.cluster.EnvironmentUnusableException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -106,9 +105,5 @@ record ImageBuild(DockerHttpClient engine, String name) {
                         + " reaches them build the image, and name its repository in " + ImageMaker.REPOSITORY + "."
                 : "Try again; the build goes on where it stopped. If a program does not start, delete it from the folder programs of"
                         + " Nonet's cache, ~/.cache/nonet.";
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, UTF_8);
     }
 }

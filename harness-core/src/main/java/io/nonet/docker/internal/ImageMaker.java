@@ -203,7 +203,7 @@ final class ImageMaker {
     }
 
     private String reference(ImageRecipe recipe) {
-        return MachineImage.upToDate(engine.docker, recipe).orElse(recipe.name());
+        return MachineImage.reference(engine.docker, recipe);
     }
 
     /** Removes the images that earlier builds have replaced. The one that this build replaces stays, since another version of Nonet may use it. */

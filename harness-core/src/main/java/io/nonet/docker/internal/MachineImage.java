@@ -50,7 +50,11 @@ final class MachineImage {
 
     /** What to create a node from: the name of its image, or the id if another version of Nonet has taken that name. */
     static String reference(DockerClient docker, Versions versions) {
-        return upToDate(docker, ImageRecipe.machine(versions)).orElse(name(versions));
+        return reference(docker, ImageRecipe.machine(versions));
+    }
+
+    static String reference(DockerClient docker, ImageRecipe recipe) {
+        return upToDate(docker, recipe).orElse(recipe.name());
     }
 
     /** The name or the id of the image that was built by this recipe; empty if the engine has none. */

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import nonet.internal.com.github.dockerjava.api.DockerClient;
@@ -159,21 +160,16 @@ final class Ryuk {
     /** Returns the name under which the engine has its image. */
     private static String image(Engine engine) {
         try (HostImages images = new HostImages(engine.connection.http(LIMIT), Optional.empty())) {
-            return images.find(ImageMirror.of(IMAGE))
-                    .or(() -> {
-                        images.pull(
-                                        IMAGE,
-                                        new RegistryLogins(IMAGE)
-                                                .addUsers(System.getenv())
-                                                .found(),
-                                        _ -> {})
-                                .ifPresent(error -> {
-                                    throw notStarted("cannot pull " + ImageMirror.of(IMAGE) + ": " + error, null);
-                                });
-                        return images.find(ImageMirror.of(IMAGE));
-                    })
-                    .orElseThrow()
-                    .name();
+            ImageName source = ImageMirror.of(IMAGE);
+            if (images.find(source).isEmpty()) {
+                List<RegistryLogin> logins =
+                        new RegistryLogins(IMAGE).addUsers(System.getenv()).found();
+                Optional<String> error = images.pull(IMAGE, logins, _ -> {});
+                if (error.isPresent()) {
+                    throw notStarted("cannot pull " + source + ": " + error.get(), null);
+                }
+            }
+            return source.exact();
         }
     }
 

@@ -45,13 +45,8 @@ public record Program(String name, String version, Optional<Path> own) {
         return version;
     }
 
-    /** Whether a version is that of a user's own build. */
-    public static boolean isOwn(String version) {
-        return version.contains(OWN);
-    }
-
     boolean isAvailable() {
-        return own.isPresent() || !isOwn(version);
+        return own.isPresent() || !version.contains(OWN);
     }
 
     /** Whether a module in {@code images/go} builds this version. */
