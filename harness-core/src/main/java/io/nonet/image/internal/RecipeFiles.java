@@ -3,11 +3,8 @@ package io.nonet.image.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.ResourcePath;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -16,7 +13,8 @@ import java.util.stream.Stream;
 
 /** The folder {@code images} of Nonet's repository, of which this library's jar has a copy. Paths start in that folder. */
 public final class RecipeFiles {
-    private static final SortedMap<String, byte[]> ALL = readAll();
+    private static final SortedMap<String, byte[]> ALL = ResourcePath.read(
+            requireNonNull(RecipeFiles.class.getResource("images/versions.env")), RecipeFiles::readBeside);
 
     private RecipeFiles() {}
 
@@ -44,21 +42,6 @@ public final class RecipeFiles {
     /** A jar does not store which files are executable. */
     static boolean isScript(byte[] content) {
         return content.length > 1 && content[0] == '#' && content[1] == '!';
-    }
-
-    private static SortedMap<String, byte[]> readAll() {
-        URI source = URI.create(String.valueOf(RecipeFiles.class.getResource("images/versions.env")));
-        try {
-            if (!source.getScheme().equals("jar")) {
-                return readBeside(Path.of(source));
-            }
-            String[] jarAndEntry = source.getRawSchemeSpecificPart().split("!", 2);
-            try (FileSystem jar = FileSystems.newFileSystem(Path.of(URI.create(jarAndEntry[0])))) {
-                return readBeside(jar.getPath(jarAndEntry[1]));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + source, e);
-        }
     }
 
     private static SortedMap<String, byte[]> readBeside(Path one) throws IOException {

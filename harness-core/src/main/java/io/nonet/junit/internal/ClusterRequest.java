@@ -3,6 +3,7 @@ package io.nonet.junit.internal;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.AgentFolder;
+import io.nonet.cluster.internal.ResourcePath;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.internal.FileErrors;
@@ -26,7 +27,6 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
-import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,10 +140,7 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
         if (resource == null) {
             return AgentFolder.read(Path.of(folder), folder, values);
         }
-        if (!resource.getProtocol().equals("file")) {
-            throw new TopologyException(folder, "a folder on the disk", "one in an archive");
-        }
-        return AgentFolder.read(Path.of(URI.create(resource.toString())), folder, values);
+        return ResourcePath.read(resource, path -> AgentFolder.read(path, folder, values));
     }
 
     private static String text(Class<?> test, String config) {

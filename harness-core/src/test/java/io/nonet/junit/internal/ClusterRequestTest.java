@@ -12,9 +12,15 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,4 +147,36 @@ class ClusterRequestTest {
     private static List<String> differences(Topology requested, Topology found, boolean moreServers) {
         return new ClusterRequest(requested, false, moreServers, Keep.NEVER).differences(found);
     }
+
+    @Test
+    void readsAFolderOfAgentsThatLiesInAJar(@TempDir Path folder) throws IOException, ClassNotFoundException {
+        Path jar = folder.resolve("shared agents.jar");
+        String marker = Marker.class.getName().replace('.', '/') + ".class";
+        try (FileSystem entries = FileSystems.newFileSystem(jar, Map.of("create", true));
+                InputStream code = Marker.class.getResourceAsStream("/" + marker)) {
+            Files.createDirectories(entries.getPath(marker).getParent());
+            Files.copy(code, entries.getPath(marker));
+            Files.writeString(
+                    Files.createDirectories(entries.getPath("our agents/nomad.d"))
+                            .resolve("nomad.hcl"),
+                    """
+                    datacenter = "north"
+                    server {
+                      enabled          = true
+                      bootstrap_expect = 1
+                    }
+                    client {
+                      enabled = true
+                    }
+                    """);
+        }
+        try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
+            Topology read = ClusterRequest.topology(loader.loadClass(Marker.class.getName()), "", "/our agents");
+
+            assertThat(read.nomadClients()).map(read::datacenter).containsOnly("north");
+        }
+    }
+
+    /** Stands for a user's test, which finds its resources beside itself. */
+    private static final class Marker {}
 }
