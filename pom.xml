@@ -37,12 +37,12 @@
         <module>reports</module>
         <module>jobs</module>
         <module>scenarios</module>
-        <module>trial</module>
-        <module>pipeline</module>
+        <module>checker/trial</module>
+        <module>checker/pipeline</module>
         <module>examples</module>
         <module>cli</module>
-        <module>bench</module>
-        <module>cluster-tests</module>
+        <module>dev/bench</module>
+        <module>dev/cluster-tests</module>
     </modules>
 
     <properties>
@@ -695,11 +695,11 @@
                                     <contains text="Nonet overwrites this file" />
                                 </delete>
                                 <property name="problemFile" location="${project.build.directory}/prepare.txt" />
-                                <echo file="${problemFile}" message="cluster-tests/prepare has failed; see its output above.${line.separator}${withoutDocker}" />
+                                <echo file="${problemFile}" message="dev/cluster-tests/prepare has failed; see its output above.${line.separator}${withoutDocker}" />
                                 <condition property="chosen" value="${it.test}" else="${clusterTests}">
                                     <isset property="it.test" />
                                 </condition>
-                                <exec executable="${project.basedir}/cluster-tests/prepare" resultproperty="prepared" taskname="nonet">
+                                <exec executable="${project.basedir}/dev/cluster-tests/prepare" resultproperty="prepared" taskname="nonet">
                                     <arg value="engine" />
                                     <arg value="${chosen}" />
                                     <arg value="${allClusterTests}" />

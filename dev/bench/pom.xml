@@ -5,6 +5,7 @@
         <groupId>io.nonet</groupId>
         <artifactId>nonet-parent</artifactId>
         <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>nonet-bench</artifactId>
     <name>Nonet benchmarks</name>

@@ -1,4 +1,4 @@
-# A sound web service in a real image, for bench/try.
+# A sound web service in a real image, for dev/bench/try.
 job "web" {
   datacenters = ["dc1"]
 

@@ -10,7 +10,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 
-/** The tests that the jobs of hosts/newcomer run in the project of examples/own-job-test. */
+/** The tests that the jobs of dev/hosts/newcomer run in the project of examples/own-job-test. */
 @NonetTest(nomad = "1.6.3", layout = "three")
 class TeamTest {
     @Test

@@ -1,5 +1,6 @@
 package io.nonet.chaos;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -93,7 +94,7 @@ class FaultJournalTest {
 
     @Test
     void continuesTheNumbersOfAnEarlierRelease() throws IOException {
-        Files.copy(Path.of("../cli/src/test/resources/released/cluster/faults.last"), folder.resolve("faults.last"));
+        Files.copy(Checkout.path("cli/src/test/resources/released/cluster/faults.last"), folder.resolve("faults.last"));
 
         assertThat(journal().nextNumber()).isEqualTo(13);
     }

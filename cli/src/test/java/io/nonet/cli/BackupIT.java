@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.ExitCode;
@@ -18,7 +19,7 @@ class BackupIT {
     private static final String CLUSTER = "backup-it-" + ProcessHandle.current().pid();
     private static final String NAME = " --name " + CLUSTER;
     private static final Path JOB =
-            Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath();
+            Checkout.path("examples/own-job-test/shop.nomad.hcl").toAbsolutePath();
     private static final String TRIAL = "try " + JOB + " --against none --cluster " + CLUSTER;
 
     private TestingCommands nonet;

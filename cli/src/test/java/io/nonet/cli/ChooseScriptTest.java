@@ -29,9 +29,9 @@ class ChooseScriptTest {
                 core/*   *
                 """);
         scripts.script("pom.xml", "<clusterTests>T0IT, Other</clusterTests>\n");
-        scripts.script("cluster-tests/lanes", "#!/bin/sh\necho 2\n");
+        scripts.script("dev/cluster-tests/lanes", "#!/bin/sh\necho 2\n");
         scripts.script(
-                "cluster-tests/durations.tsv",
+                "dev/cluster-tests/durations.tsv",
                 IntStream.range(0, 12)
                         .mapToObj(number -> "900\tio.nonet.T" + number + "IT\n")
                         .collect(Collectors.joining()));

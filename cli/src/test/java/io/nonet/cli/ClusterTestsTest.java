@@ -37,7 +37,7 @@ class ClusterTestsTest {
 
     @Test
     void eachTestAndEachExampleIsInOneShard() throws IOException {
-        assertThat(Files.readAllLines(ROOT.resolve("cluster-tests/durations.tsv")))
+        assertThat(Files.readAllLines(ROOT.resolve("dev/cluster-tests/durations.tsv")))
                 .allMatch(line -> line.matches("\\d+\t\\S+\t(alone|commands|scenarios|trials-[12])"))
                 .map(line -> line.split("\t", -1)[1])
                 .containsExactlyInAnyOrderElementsOf(
@@ -56,7 +56,7 @@ class ClusterTestsTest {
 
     @Test
     void allTestsAreInModulesThatAreScanned() throws IOException {
-        String pom = Files.readString(ROOT.resolve("cluster-tests/pom.xml"));
+        String pom = Files.readString(ROOT.resolve("dev/cluster-tests/pom.xml"));
 
         assertThat(TestSources.onContainers())
                 .isNotEmpty()
@@ -65,7 +65,7 @@ class ClusterTestsTest {
 
     @Test
     void eachPatternOfCiMatchesATest() throws IOException {
-        List<String> tests = new ArrayList<>(List.of("hosts/newcomer", "hosts/debian", "-"));
+        List<String> tests = new ArrayList<>(List.of("dev/hosts/newcomer", "dev/hosts/debian", "-"));
         tests.addAll(examples());
         classes().forEach(name -> tests.add(name.replace("io.nonet.", "")));
 

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static io.nonet.cli.DashboardTab.NO_FAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -139,7 +140,7 @@ class DashboardIT {
         page.shows("#state", "✓ ready");
         // The job starts only now, since Nomad moves it away from a client whose agent is dead for longer than its
         // heartbeat.
-        String job = Path.of("../examples/web.nomad.hcl").toAbsolutePath().toString();
+        String job = Checkout.path("examples/web.nomad.hcl").toAbsolutePath().toString();
         nonet("cp", job, "nomad-server-0:/tmp/web.hcl");
         nonet("exec", "nomad-server-0", "--", "nomad", "job", "run", "/tmp/web.hcl");
         page.eventually(() -> assertThat(page.card("nomad-client-1").getText()).contains("1 running"));

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static io.nonet.cli.Manual.ROOT;
 import static io.nonet.cli.Manual.pages;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -164,12 +165,12 @@ class DocumentationTest {
 
     @Test
     void theBlockForGradleIsThatOfTheTestedExample() throws IOException {
-        String build = Files.readString(Path.of("../examples/gradle/build.gradle"));
+        String build = Files.readString(Checkout.path("examples/gradle/build.gradle"));
 
         String block = build.substring(build.indexOf("tasks.withType"));
 
-        assertThat(Files.readString(Path.of("../docs/junit.md"))).contains(block);
-        assertThat(Path.of("../jobs/src/main/resources/io/nonet/scenarios/workload/nonet.gradle"))
+        assertThat(Files.readString(Checkout.path("docs/junit.md"))).contains(block);
+        assertThat(Checkout.path("jobs/src/main/resources/io/nonet/scenarios/workload/nonet.gradle"))
                 .hasContent(block);
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -177,7 +178,7 @@ record DropletLife(TestingCommands nonet, String name) {
 
     /** Requests reach the job through a droplet, since there is no container beside the cluster. */
     void triesAJob() {
-        Path job = Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath();
+        Path job = Checkout.path("examples/own-job-test/shop.nomad.hcl").toAbsolutePath();
         TestingCommands.Ended tried =
                 nonet.run(SCENARIOS, "try " + job + " --against drained-client --cluster " + name);
         assertThat(tried.exit()).as(tried.text()).isEqualTo(ExitCode.OK);

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.ExitCode;
@@ -22,7 +23,7 @@ class DropletRunIT {
         try (TestingCloud cloud = new TestingCloud("run", folder)) {
             TestingCommands nonet = cloud.nonet;
             String trial =
-                    "try " + Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
+                    "try " + Checkout.path("examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
                             + " --against none --layout single --on digitalocean --region sgp1 --yes";
 
             TestingCommands.Ended ended = nonet.run(LIMIT, trial);
@@ -67,7 +68,7 @@ class DropletRunIT {
                 new TestingCloud("far", folder, new Distance(Distance.FAR.roundTrip(), Duration.ofSeconds(60)))) {
             TestingCommands.Ended ended = cloud.nonet.run(
                     LIMIT.multipliedBy(2),
-                    "try " + Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
+                    "try " + Checkout.path("examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
                             + " --against drained-client --layout three --on digitalocean --region sgp1 --yes");
 
             assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);

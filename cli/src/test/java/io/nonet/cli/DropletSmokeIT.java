@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
@@ -16,7 +17,7 @@ class DropletSmokeIT {
     void threeDropletsAreLaunchedUpgradedBrokenAndRemoved(@TempDir Path folder) throws Exception {
         try (TestingCloud cloud = new TestingCloud("smoke", folder)) {
             DropletLife life = new DropletLife(cloud.nonet, "droplets-smoke");
-            Files.copy(Path.of("../examples/own-job-test/shop.nomad.hcl"), folder.resolve("shop.nomad.hcl"));
+            Files.copy(Checkout.path("examples/own-job-test/shop.nomad.hcl"), folder.resolve("shop.nomad.hcl"));
 
             assertThat(life.launches("shop.nomad.hcl --layout three --nomad 1.4.3 --region sgp1 --ttl 10m")
                             .output())

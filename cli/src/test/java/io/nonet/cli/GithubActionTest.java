@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -64,7 +65,7 @@ class GithubActionTest {
                 .toList();
 
         assertThat(read).hasSizeGreaterThan(10);
-        assertThat(Files.readString(Path.of("../action.yml"))).contains(read);
+        assertThat(Files.readString(Checkout.path("action.yml"))).contains(read);
     }
 
     @Test

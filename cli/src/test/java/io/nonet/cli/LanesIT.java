@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.ExitCode;
@@ -43,7 +44,7 @@ class LanesIT {
 
     @Test
     void ofATrial() throws Exception {
-        Files.copy(Path.of("../examples/web.nomad.hcl"), folder.resolve("web.nomad.hcl"));
+        Files.copy(Checkout.path("examples/web.nomad.hcl"), folder.resolve("web.nomad.hcl"));
         nonet(ExitCode.OK, "try web.nomad.hcl --against lost-nomad-leader");
 
         assertThat(runs()).singleElement().satisfies(run -> {

@@ -47,7 +47,7 @@ class LauncherScriptTest {
     @BeforeEach
     void makeTheFolder() throws IOException {
         scripts = ScriptFolder.ofUser(folder);
-        for (String own : List.of("nonet", "images/host.sh", "cluster-tests/prepare", "cluster-tests/lanes")) {
+        for (String own : List.of("nonet", "images/host.sh", "dev/cluster-tests/prepare", "dev/cluster-tests/lanes")) {
             scripts.copy(own);
         }
         for (String source :
@@ -59,7 +59,7 @@ class LauncherScriptTest {
         scripts.script("cli/src/FirstIT.java", "    void one() {");
         scripts.standIn("docker", "echo engine >>\"$CALLS\"\n");
         scripts.script("scenarios/test-envoy", "#!/bin/sh\n");
-        scripts.script("cluster-tests/images", "#!/bin/sh\necho images of tests >>\"$CALLS\"\n");
+        scripts.script("dev/cluster-tests/images", "#!/bin/sh\necho images of tests >>\"$CALLS\"\n");
         scripts.standIn("javac", "echo javac 25.0.3\n");
         scripts.standIn("mvn", MAVEN);
         scripts.standIn("java", JAVA);
@@ -158,7 +158,7 @@ class LauncherScriptTest {
         assertThat(scripts.calls()).endsWith("mvn -B verify -Pall -DskipChecks");
 
         scripts.forgetCalls();
-        assertThat(scripts.run(Map.of(), "cluster-tests/prepare", "images", "*Scenario, *IT", "true"))
+        assertThat(scripts.run(Map.of(), "dev/cluster-tests/prepare", "images", "*Scenario, *IT", "true"))
                 .isZero();
         assertThat(scripts.calls()).containsExactly("engine", "image --all", "images of tests");
     }
@@ -198,7 +198,7 @@ class LauncherScriptTest {
     void theLanesFollowTheProcessors(int ofHost, int ofDocker, String lanes) throws Exception {
         scripts.standIn("nproc", "echo " + ofHost);
         scripts.standIn("docker", "echo " + ofDocker);
-        assertThat(scripts.run(Map.of(), "cluster-tests/lanes")).isZero();
+        assertThat(scripts.run(Map.of(), "dev/cluster-tests/lanes")).isZero();
         assertThat(scripts.said().strip()).isEqualTo(lanes);
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.ExitCode;
@@ -18,7 +19,7 @@ class ScenariosLikeIT {
 
     @Test
     void drainsPassOnTheUsersClients() throws Exception {
-        String agents = Path.of("../cli/src/test/resources/agents/mill")
+        String agents = Checkout.path("cli/src/test/resources/agents/mill")
                 .toAbsolutePath()
                 .toString();
         try {

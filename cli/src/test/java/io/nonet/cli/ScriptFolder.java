@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
@@ -58,7 +59,7 @@ record ScriptFolder(Path path) {
 
     /** Copies a file of this project; takes its path in the project. */
     void copy(String file) throws IOException {
-        script(file, Files.readString(Path.of("..", file)));
+        script(file, Files.readString(Checkout.path(file)));
     }
 
     /** Makes a program of this computer available to the scripts. */

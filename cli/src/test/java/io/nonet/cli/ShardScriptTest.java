@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@code cluster-tests/shard} with a build that reports each class as a file in the folder {@code fates} says. */
+/** Tests {@code dev/cluster-tests/shard} with a build that reports each class as a file in the folder {@code fates} says. */
 class ShardScriptTest {
     private ScriptFolder scripts;
 
@@ -21,11 +21,11 @@ class ShardScriptTest {
     void makeARepository(@TempDir Path folder) throws Exception {
         scripts = new ScriptFolder(folder);
         for (String own :
-                List.of("cluster-tests/shard", "cluster-tests/run", "cluster-tests/outcomes", "images/host.sh")) {
+                List.of("dev/cluster-tests/shard", "dev/cluster-tests/run", "dev/cluster-tests/outcomes", "images/host.sh")) {
             scripts.copy(own);
         }
-        scripts.script("cluster-tests/images", "#!/bin/sh\n");
-        scripts.script("cluster-tests/durations.tsv", "3\tio.AIT\tone\n2\tio.BIT\tone\n1\tio.CIT\ttwo\n");
+        scripts.script("dev/cluster-tests/images", "#!/bin/sh\n");
+        scripts.script("dev/cluster-tests/durations.tsv", "3\tio.AIT\tone\n2\tio.BIT\tone\n1\tio.CIT\ttwo\n");
         scripts.script(".gitignore", "said\ncalls\nfates\nresults\n");
         scripts.script("nonet", """
                 #!/bin/bash
@@ -102,6 +102,6 @@ class ShardScriptTest {
     }
 
     private int shard(String argument) throws Exception {
-        return scripts.run(Map.of("PATH", System.getenv("PATH")), "cluster-tests/shard", argument);
+        return scripts.run(Map.of("PATH", System.getenv("PATH")), "dev/cluster-tests/shard", argument);
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.ExitCode;
@@ -32,9 +33,9 @@ class SupplyScriptTest {
     @BeforeEach
     void copyTheScripts() throws IOException {
         scripts = ScriptFolder.ofUser(folder);
-        try (Stream<Path> files = Files.walk(Path.of("../images"))) {
+        try (Stream<Path> files = Files.walk(Checkout.path("images"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                scripts.copy(Path.of("..").relativize(file).toString());
+                scripts.copy(Checkout.root().relativize(file).toString());
             }
         }
         scripts.real("shasum");

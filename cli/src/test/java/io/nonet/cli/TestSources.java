@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 
 /** The files of this project's tests, for tests of the lists that name them. */
 final class TestSources {
-    static final Path ROOT = Path.of("..");
+    static final Path ROOT = Checkout.root();
 
     private TestSources() {}
 

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 class TryLikeIT {
     private static final Path EXAMPLE =
-            Path.of("../examples/two-configurations").toAbsolutePath().normalize();
+            Checkout.path("examples/two-configurations").toAbsolutePath().normalize();
 
     @TempDir
     private Path folder;

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TrySmokeIT {
     @Test
     void theExampleSurvivesADrain(@TempDir Path folder) throws Exception {
-        Files.copy(Path.of("../examples/own-job-test/shop.nomad.hcl"), folder.resolve("shop.nomad.hcl"));
+        Files.copy(Checkout.path("examples/own-job-test/shop.nomad.hcl"), folder.resolve("shop.nomad.hcl"));
 
         TestingCommand command =
                 TestingCommand.start(folder, "try", "shop.nomad.hcl", "--against", "drained-client", "--json");

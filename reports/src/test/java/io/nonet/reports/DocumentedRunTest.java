@@ -1,5 +1,6 @@
 package io.nonet.reports;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,7 +14,7 @@ class DocumentedRunTest {
     /** Another test holds that the example has every type of observation. */
     @Test
     void theExampleOfTheRunFileGetsItsPage(@TempDir Path runs) throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("../docs/internals/run-file.md")).stream()
+        List<String> lines = Files.readAllLines(Checkout.path("docs/internals/run-file.md")).stream()
                 .filter(line -> line.startsWith("{\"") && line.contains("\"nanos\""))
                 .toList();
         Path file = Files.write(Files.createDirectory(runs.resolve("run")).resolve("run.json"), lines);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Images of this host's engine reach a cluster that has no way to a registry. {@code hosts/newcomer} has registries. */
+/** Images of this host's engine reach a cluster that has no way to a registry. {@code dev/hosts/newcomer} has registries. */
 class ImagesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -3,6 +3,7 @@ package io.nonet.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.architecture.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ class TopologyTest {
 
     @Test
     void engineNetworkIsThatOfTheImage() throws IOException {
-        String service = Files.readString(Path.of("../images/rootfs/etc/service/dockerd/run"));
+        String service = Files.readString(Checkout.path("images/rootfs/etc/service/dockerd/run"));
 
         assertThat(service).contains("--bip " + TopologyParts.ENGINE_BRIDGE.replace(".0/24", ".1/24"));
     }

@@ -3,6 +3,7 @@ package io.nonet.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.topology.internal.VersionNumber;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VersionsTest {
     @Test
     void defaultsAreThoseOfTheImage() throws IOException {
-        Path images = Path.of("../images");
+        Path images = Checkout.path("images");
 
         assertThat(Files.readAllLines(images.resolve("versions.env")))
                 .contains("CONSUL_VERSION=" + Versions.DEFAULT.consul(), "NOMAD_VERSION=" + Versions.DEFAULT.nomad());

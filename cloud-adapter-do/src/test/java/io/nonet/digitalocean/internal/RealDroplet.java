@@ -36,7 +36,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Sets up the machine that {@code hosts/droplet} has booted, and checks what only works on a real Debian. The machine is a Nomad client.
+ * Sets up the machine that {@code dev/hosts/droplet} has booted, and checks what only works on a real Debian. The machine is a Nomad client.
  * Its agents are also servers, since it is the only node.
  */
 final class RealDroplet {

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Has Nomad judge how advice is written into job files; see {@code bench/edits}.
+ * Has Nomad judge how advice is written into job files; see {@code dev/bench/edits}.
  *
  * <p>An edit is right if the parsed job has the intended change and no other, {@code nomad fmt} would change no line that it left alone
  * before, and the only lines that changed are about the advice. Each file is also edited as {@code nomad fmt} writes it.

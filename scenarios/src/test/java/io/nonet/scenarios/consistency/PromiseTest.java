@@ -1,5 +1,6 @@
 package io.nonet.scenarios.consistency;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.consul.Consistency;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PromiseTest {
     /** Tests run in the module's folder. */
-    private static final Path DOCUMENT = Path.of("../docs/consistency.md");
+    private static final Path DOCUMENT = Checkout.path("docs/consistency.md");
 
     @Test
     void theDocumentationHasAllPromisesAndQuotes() throws IOException {

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.architecture.Checkout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +32,7 @@ final class RealServers {
 
     /** Builds these images, unless they are up to date. */
     static void build(String... names) throws IOException, InterruptedException {
-        Process script = new ProcessBuilder(Stream.concat(Stream.of("../scenarios/test-servers"), Stream.of(names))
+        Process script = new ProcessBuilder(Stream.concat(Stream.of(Checkout.path("scenarios/test-servers").toString()), Stream.of(names))
                         .toList())
                 .redirectErrorStream(true)
                 .start();
@@ -40,12 +41,12 @@ final class RealServers {
     }
 
     static JobFile job(String name) {
-        return JobFile.read(Path.of("../trial/src/test/resources/servers", name + ".nomad"));
+        return JobFile.read(Checkout.path("checker/trial/src/test/resources/servers", name + ".nomad"));
     }
 
-    /** One of the cases of {@code bench/verdicts}. */
+    /** One of the cases of {@code dev/bench/verdicts}. */
     static JobFile ofBoard(String name) {
-        return JobFile.read(Path.of("../bench/cases", name + ".nomad"));
+        return JobFile.read(Checkout.path("dev/bench/cases", name + ".nomad"));
     }
 
     /** The job with other text in one place. */

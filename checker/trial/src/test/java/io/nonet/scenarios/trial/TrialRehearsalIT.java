@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 /** {@link Trial#rehearse} changes the test's cluster, and goes back. */
 @Tag("trial")
-@NonetTest(like = "../examples/two-configurations/stock", fresh = true, offline = true)
+@NonetTest(like = "../../examples/two-configurations/stock", fresh = true, offline = true)
 class TrialRehearsalIT {
-    private static final Path EXAMPLE = Path.of("../examples/two-configurations");
+    private static final Path EXAMPLE = Checkout.path("examples/two-configurations");
     private static final Path TODAY = EXAMPLE.resolve("stock");
 
     @Test

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.test;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -72,7 +73,7 @@ class ShippedScenariosTest {
 
     @Test
     void kubernetesGuideNamesExistingScenarios() throws IOException {
-        List<String> shownBy = Files.readAllLines(Path.of("../docs/disturbances.md")).stream()
+        List<String> shownBy = Files.readAllLines(Checkout.path("docs/disturbances.md")).stream()
                 .dropWhile(line -> !line.startsWith("| Kubernetes |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .skip(2)

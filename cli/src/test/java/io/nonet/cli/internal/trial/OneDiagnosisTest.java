@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.trial;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -301,7 +302,7 @@ class OneDiagnosisTest {
                 .forEach(tried ->
                         files.add(Words.fileName(tried.details().orElseThrow().file())));
         for (String file : files) {
-            Path real = Path.of("../bench/cases", file);
+            Path real = Checkout.path("dev/bench/cases", file);
             repository.write(
                     file, Files.exists(real) ? Files.readString(real) : "job \"j\" {" + "\n".repeat(500) + "}");
         }

@@ -1,5 +1,6 @@
 package io.nonet.digitalocean.internal.ssh;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.digitalocean.internal.ssh.SshAccess.HostKeys;
@@ -19,7 +20,7 @@ class HostKeysTest {
     @Test
     void readsKnownHostsOfAnEarlierRelease() throws Exception {
         Path file = Files.copy(
-                Path.of("../cli/src/test/resources/released/cluster/known_hosts"), folder.resolve("known_hosts"));
+                Checkout.path("cli/src/test/resources/released/cluster/known_hosts"), folder.resolve("known_hosts"));
         HostKeys keys = new HostKeys(file, false);
 
         assertThat(keys.verifyServerKey(null, new InetSocketAddress("203.0.113.10", 22), key(file, 0)))

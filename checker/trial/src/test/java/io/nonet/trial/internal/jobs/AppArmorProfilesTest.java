@@ -7,7 +7,7 @@ import io.nonet.trial.internal.jobs.AppArmorProfiles.Denial;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code hosts/apparmor} tests the tracing, with real profiles. */
+/** {@code dev/hosts/apparmor} tests the tracing, with real profiles. */
 class AppArmorProfilesTest {
     private static final Denial FAILED = Denial.parse("failed\t/usr/sbin/mysqld\t/usr/sbin/mysqld");
     private static final Denial RUNNING = Denial.parse("running\tphp-fpm//pool\t/usr/sbin/php-fpm8.2");

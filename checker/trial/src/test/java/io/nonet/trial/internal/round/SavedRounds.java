@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.round;
 
+import io.nonet.architecture.Checkout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -16,7 +17,7 @@ import java.util.zip.GZIPInputStream;
 
 /** The rounds in the resources' folder {@code rounds}. Each is a line {@code round-recorded} of a run file, compressed by gzip. */
 public final class SavedRounds {
-    public static final Path FOLDER = Path.of("../trial/src/test/resources/rounds");
+    public static final Path FOLDER = Checkout.path("checker/trial/src/test/resources/rounds");
     private static final String ENDING = ".json.gz";
 
     private SavedRounds() {}

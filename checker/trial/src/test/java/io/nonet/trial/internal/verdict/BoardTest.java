@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Diagnosis.Problem;
@@ -30,9 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Judges the rounds that {@code bench/verdicts --save} has kept again, and compares the result with the head of each case. */
+/** Judges the rounds that {@code dev/bench/verdicts --save} has kept again, and compares the result with the head of each case. */
 class BoardTest {
-    private static final Path CASES = Path.of("../bench/cases");
+    private static final Path CASES = Checkout.path("dev/bench/cases");
     private static final Path SAVED = Path.of("src/test/resources/board");
 
     private static final Pattern EXPECT = Pattern.compile("# expect ([012]) +(.+)");
@@ -73,7 +74,7 @@ class BoardTest {
     @Test
     void eachCaseHasSavedRoundsAndNothingElseHas() throws IOException {
         assertThat(names(SAVED, ".json.gz"))
-                .as("the files that bench/verdicts --save writes into %s", SAVED)
+                .as("the files that dev/bench/verdicts --save writes into %s", SAVED)
                 .isNotEmpty()
                 .isEqualTo(cases());
     }
@@ -126,7 +127,7 @@ class BoardTest {
     private static List<RoundRecord> rounds(String name) throws IOException {
         Path file = SAVED.resolve(name + ".json.gz");
         assertThat(file)
-                .as("run bench/verdicts --no-fix --save bench/cases %s", name)
+                .as("run dev/bench/verdicts --no-fix --save dev/bench/cases %s", name)
                 .exists();
         Map<List<?>, RoundRecord> latest = new LinkedHashMap<>();
         for (RoundRecord round : SavedRounds.readAll(file)) {

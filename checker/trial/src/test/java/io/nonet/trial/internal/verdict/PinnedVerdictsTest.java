@@ -41,7 +41,7 @@ class PinnedVerdictsTest {
                 Files.createDirectories(Path.of("target/results")).resolve(name), text);
 
         assertThat(PINNED.resolve(name))
-                .as("if the new result is right, run: cp trial/%s trial/%s", made, PINNED)
+                .as("if the new result is right, run: cp checker/trial/%s checker/trial/%s", made, PINNED)
                 .hasSameTextualContentAs(made, UTF_8);
     }
 
